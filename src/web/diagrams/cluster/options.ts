@@ -7,48 +7,101 @@
 import type { Density } from './types.ts';
 
 export interface ClusterOptions {
-  /** A proposer says nothing of a higher ballot until it has been rejected. */
+  /**
+   * Whether a proposer's card avoids mentioning a rival's higher ballot until the proposer has been
+   * rejected.
+   */
   readonly omitsRivalry: boolean;
-  /** A forgotten slot keeps the value that its server last held. Lessons ask what is gone. */
+  /**
+   * Whether a server that has forgotten the slot still shows the value that it last held. This is
+   * off in lessons, which ask the user what has been forgotten.
+   */
   readonly showsForgottenValue: boolean;
-  /** Equal replies to one server share a pill. Otherwise each server answers for itself. */
+  /**
+   * Whether identical replies from several servers to one server share a label. Otherwise each
+   * sender's reply has its own label.
+   */
   readonly sharesReplyPills: boolean;
 
-  /** Where the slot is named: on each card, or in a title above the picture. */
+  /** Where the slot is named: on each server's card, or in a title above the diagram. */
   readonly slotLabelPlace: 'cards' | 'title';
-  /** The servers that the caption does not point at lose their dark heads. */
+  /**
+   * Whether, while some servers are highlighted, the cards of the other servers lose their dark
+   * heading bars.
+   */
   readonly mutesOtherServers: boolean;
-  /** A line under the picture explains its signs. */
+  /** Whether a legend under the diagram explains its symbols. */
   readonly hasKey: boolean;
 
-  /** What decides an arrow's route in a triangle of cards. By direction, a reply pushes no arrow aside. */
+  /**
+   * What determines which of two parallel routes an arrow takes in a cluster of up to three
+   * servers: the message's importance or its direction. With `direction`, a reply does not push the
+   * other arrow aside.
+   */
   readonly triangleRoutes: 'importance' | 'direction';
 
-  /** How many groups of messages may have a pill. More leave the picture without a focus. */
+  /**
+   * The maximum number of message groups, such as broadcasts, that get a label. With more labels,
+   * nothing in the diagram would stand out.
+   */
   readonly maxPills: number;
-  /** A message that the caption does not cite may also bend its arrow or shorten its pill. */
+  /**
+   * Whether a message that the caption does not refer to may bend its arrow or shorten its label in
+   * order to get a label at all.
+   */
   readonly insistsOnPills: boolean;
-  /** Among more arrows than these, another route is no clearer, and searching them all would slow each step. */
+  /**
+   * The number of arrows above which the diagram counts as crowded, and labels first try to fit
+   * without rerouting their arrows. In a crowded diagram another route is no clearer, and searching
+   * all routes would slow down every step.
+   */
   readonly maxSparseArrows: number;
-  /** One pill may stand for a whole broadcast, on whichever arrow it reads best. */
+  /**
+   * Whether a broadcast's single label goes on whichever of its arrows is clearest, and also covers
+   * the copies that a partition stopped.
+   */
   readonly sharesBroadcastPills: boolean;
-  /** With few messages, each has a pill of its own where there is room. */
+  /**
+   * Whether, when there are few messages, each message gets its own label if it fits, even if that
+   * repeats another label.
+   */
   readonly repeatsPills: boolean;
-  /** Pale messages are the context of a step, and get pills in the room that is left. */
+  /**
+   * Whether faint messages, which only give context for the current step, get labels in the space
+   * that is left.
+   */
   readonly labelsPaleMessages: boolean;
-  /** A landed message's label may be plain text along its arrow. */
+  /**
+   * Whether a delivered message's label may be plain text above its arrow, without a filled
+   * background.
+   */
   readonly allowsPlainLabels: boolean;
 
-  /** Beside a partition's line, a quorum's outline narrows by this many em between its members. */
+  /**
+   * How far the outline around a quorum narrows between its servers when a partition's line is
+   * drawn, in em.
+   */
   readonly quorumWaist: number;
-  /** Beside a partition's line, a quorum's label names the members unless it stands on their ground. */
+  /**
+   * Whether a partition's line makes a quorum's label ambiguous, as a second quorum's outline does.
+   * The label then names the quorum's servers, unless it is inside their outline.
+   */
   readonly partitionCountsAsGround: boolean;
-  /** A quorum's label keeps off the middle of each arrow, where it would read as that arrow's label. */
+  /**
+   * Whether a quorum's label avoids the middle of each arrow, where it would be mistaken for that
+   * arrow's label.
+   */
   readonly reservesArrowMiddles: boolean;
 
-  /** More idle links than these only clutter the picture. */
+  /**
+   * The maximum number of links for which those without a message are still drawn as lines. More
+   * would clutter the diagram.
+   */
   readonly maxIdleLinks: number;
-  /** Links between neighbours, and cut links, stay drawn as labels and messages come and go. */
+  /**
+   * Whether links between neighbouring servers, and cut links, stay drawn as labels and messages
+   * come and go.
+   */
   readonly keepsLinks: boolean;
 }
 

@@ -3,16 +3,22 @@ import type { MessageCategory } from '#protocols/shared/viewModels';
 
 export type Density = 'presentation' | 'compact';
 
-/** A run of text that is never broken across lines. That of `dots` is a tally, such as "●○". */
+/**
+ * A piece of text that is never broken across lines. If its `kind` is `dots`, the text is a count
+ * of replies, such as "●○".
+ */
 export interface TextPart {
   readonly text: string;
-  /** `term` names the data that follows it, and is the first thing to go on a very small card. */
+  /**
+   * How the text is styled. A `term`, such as "accepted", names the data that follows it, and is
+   * the first part to be dropped on a very small card.
+   */
   readonly kind?: 'term' | 'strong' | 'value' | 'dots';
-  /** The badge style of a value; null for the no-op. */
+  /** The index of the colour style for a value's badge, or null for the no-op. */
   readonly styleIndex?: number | null;
-  /** In a note, it never continues the line before. */
+  /** Whether this part always starts a new line when a note is wrapped. */
   readonly startsLine?: boolean;
-  /** Shown only on a wide card. */
+  /** Whether this part may be left out when the card is too narrow for it. */
   readonly isOptional?: boolean;
 }
 
@@ -20,13 +26,19 @@ export type TextLine = readonly TextPart[];
 
 export interface CardRow {
   readonly parts: TextLine;
-  /** What it says instead where its parts do not fit on one line. */
+  /** A shorter wording of the row, used if `parts` does not fit on one line. */
   readonly shortParts?: TextLine;
-  /** It stands at the card's foot, since it is about the server and not its state. */
+  /**
+   * Whether the row goes in the card's footer, because it describes what the server is doing and
+   * not its stored state.
+   */
   readonly isFoot?: boolean;
   /** A card that is too small for all rows keeps those with the highest priority. */
   readonly priority: number;
-  /** It is a promise above the server's vote. Without it, the server would seem ready to accept a lower ballot. */
+  /**
+   * Whether the row shows a promise that is higher than the ballot of the server's vote. Such a row
+   * is kept if possible, because without it the server would seem ready to accept a lower ballot.
+   */
   readonly isHigherPromise?: boolean;
   readonly tone?:
     | 'decided'
@@ -37,7 +49,10 @@ export interface CardRow {
     | 'overwritten'
     | 'forgotten'
     | 'intent';
-  /** Rows with the same name share a box, such as a scout's. The first of them is its title. */
+  /**
+   * The name of the frame that this row is drawn in, such as a scout's. Rows with the same name
+   * share a frame, and the first of them is its title.
+   */
   readonly box?: string;
 }
 
@@ -48,34 +63,49 @@ export interface ServerModel {
   readonly status: 'up' | 'crashed' | 'paused';
   /** Shown beside the name: "crashed", "leads", or the server's roles. */
   readonly tags: readonly string[];
-  /** What its proposer does with which value, such as "adopts a=x". */
+  /** What the server's proposer is doing with which value, such as "adopts a=x". */
   readonly intent?: TextLine | undefined;
-  /** It is no acceptor in the cards' slot, so it counts for neither side of a partition. */
+  /**
+   * Whether the server is not an acceptor in the slot shown. It is then not counted on either side
+   * of a partition.
+   */
   readonly hasNoVote?: boolean;
   readonly isLeader: boolean;
-  /** It proposes or leads, so its disc has a ring. */
+  /**
+   * Whether the server is proposing or leading. If it is drawn as a circle, it then has a ring
+   * around it.
+   */
   readonly isActive?: boolean;
-  /** One of its timers has run out in this step. */
+  /** Whether one of the server's timers expired in this step. */
   readonly hasTimedOut?: boolean;
-  /** Whether the card shows the state of one slot, and so names it. */
+  /**
+   * Whether the server's card shows the state of a single slot, and should therefore name that
+   * slot.
+   */
   readonly showsSlot: boolean;
-  /** Set if this server takes part in what the banner reports. */
+  /**
+   * The kind of violation that this server is involved in, or null if it is not involved in the
+   * violation being reported.
+   */
   readonly violation: PropertyKind | null;
   readonly rows: readonly CardRow[];
-  /** What it says as a disc, which may have room for only one of them. */
+  /**
+   * The rows of text to show if the server is drawn as a circle instead of a card. There may be
+   * space for only one of them.
+   */
   readonly discRows?: readonly CardRow[];
 }
 
 export interface ClientModel {
   readonly id: number;
   readonly name: string;
-  /** The operation that it waits for. */
+  /** The operation for which the client is waiting for a reply. */
   readonly request?: TextPart | undefined;
-  /** The server that it waits for, if it has asked only one. */
+  /** The server that the client is waiting for, if it has sent its request to only one. */
   readonly server?: number | undefined;
-  /** The index of the server near which it stands. Constant in a run. */
+  /** The index of the server next to which the client is drawn. It does not change during a run. */
   readonly home?: number;
-  /** Keeps its place, but is not drawn. */
+  /** Whether the client is not drawn. Its position is still reserved. */
   readonly isHidden?: boolean;
   readonly hasTimedOut?: boolean;
 }
@@ -83,11 +113,11 @@ export interface ClientModel {
 /** Servers with the same roles, drawn as a column or, in a tall area, as a row. */
 export interface ServerGroup {
   readonly title: string;
-  /** Indexes into the model's servers. */
+  /** The servers in the group, as indexes into `ClusterModel.servers`. */
   readonly members: readonly number[];
-  /** The lines that its cards can fill. */
+  /** The maximum number of text lines that a card in this group needs below its heading. */
   readonly cardLines: number;
-  /** Its cards are wider, to hold boxes. */
+  /** Whether the group's cards contain framed rows, such as a scout's, and so must be wider. */
   readonly hasBoxes: boolean;
 }
 
@@ -97,36 +127,57 @@ export interface MessageModel {
   readonly to: number;
   readonly accessibleName: string;
   readonly category: MessageCategory;
-  /** The badge style of the value that a vote is for, which its label does not name. */
+  /**
+   * For an "accepted" reply, the colour index of the value voted for. The reply's label does not
+   * name that value.
+   */
   readonly votedStyleIndex?: number | null | undefined;
   readonly state: 'in-flight' | 'held' | 'dropped' | 'delivered';
-  /** It has ended and is only context, so it is pale and takes what room is left. */
+  /**
+   * Whether the message is shown only as context, for example because it was lost earlier. It is
+   * drawn pale, and its label gets only the space that is left.
+   */
   readonly isFaint?: boolean;
-  /** The caption rests on it, so it is the strongest, and has a pill whatever that costs. */
+  /**
+   * Whether the caption refers to this message. It is then drawn most prominently, and its label is
+   * placed even if the arrow has to bend.
+   */
   readonly isCited?: boolean;
-  /** Background traffic, drawn as a thin arrow without a pill. */
+  /**
+   * Whether the message is background traffic, such as a heartbeat. It is then drawn as a thin
+   * arrow without a label.
+   */
   readonly isMinor: boolean;
   readonly lines: readonly TextLine[];
-  /** The same label worded for one line, if its two lines can be joined. */
+  /** A one-line wording of the message's label, if its two lines can be joined. */
   readonly oneLine?: TextLine | undefined;
-  /** Messages of one group, such as a broadcast, share one label. */
+  /**
+   * The key of the message's group, such as a broadcast. Messages with the same key share one
+   * label.
+   */
   readonly group?: string;
 }
 
 export interface QuorumModel {
   readonly servers: readonly number[];
   readonly label: TextLine;
-  /** It names the members, for where the label could be taken for another ground's. */
+  /**
+   * An alternative to `label` that names the quorum's servers. It is used where `label` could be
+   * mistaken for the label of another outline.
+   */
   readonly namingLabel: TextLine;
-  /** The badge style of the value that its members accepted in one ballot; absent if there is none. */
+  /**
+   * The colour index of the value that the quorum's servers accepted in one ballot. Absent if there
+   * is no such value.
+   */
   readonly styleIndex?: number | null | undefined;
 }
 
 export interface ChosenModel {
   readonly label: TextLine;
-  /** What a title adds where it has room, such as "and nobody knows". */
+  /** A remark that the diagram's title appends if it fits, such as "but nobody knows". */
   readonly remark?: string | undefined;
-  /** The voters beside which the label stands. */
+  /** The servers that voted for the value, next to which the label is placed. */
   readonly servers: readonly number[];
 }
 
@@ -134,26 +185,46 @@ export interface ChosenModel {
 export interface ClusterModel {
   readonly servers: readonly ServerModel[];
   readonly clients: readonly ClientModel[];
-  /** In the order in which they get space for their labels. */
+  /** The messages to draw, in the order in which they get space for their labels. */
   readonly messages: readonly MessageModel[];
-  /** The instance or slot that the cards show, such as "slot 2"; null if there is only one. */
+  /**
+   * The name of the instance or slot that the servers' cards show, such as "slot 2". Null if the
+   * run has only one.
+   */
   readonly slotLabel: string | null;
-  /** The reader's word for "chosen", with which the key explains the star. Missing in a picture without a key. */
+  /**
+   * The word for "chosen" in the user's vocabulary, which the legend uses to explain the ★. Absent
+   * if the diagram has no legend.
+   */
   readonly chosenTerm?: string;
   /** The server that the sandbox's caption is about. */
   readonly subject?: number | null | undefined;
-  /** How many messages in flight are not drawn, because their links are full. */
+  /**
+   * The number of in-flight messages that are not drawn, because their links already have the
+   * maximum number of arrows.
+   */
   readonly omittedCount?: number;
-  /** The lines to reserve below each card's heading. Constant in a run, so that nothing moves. */
+  /**
+   * The number of text lines to reserve below the heading of each server's card. It is constant
+   * during a run, so that nothing moves.
+   */
   readonly cardLines: number;
-  /** Constant in a run. Without groups, the servers stand in a ring. */
+  /**
+   * The groups of servers by role, which do not change during a run. If there are none, the servers
+   * form a ring.
+   */
   readonly groups: readonly ServerGroup[];
   /** One entry for each failed direction of a link. */
   readonly cuts: readonly { readonly from: number; readonly to: number }[];
   readonly quorums: readonly QuorumModel[];
-  /** What a majority has accepted in the cards' slot, unless a quorum's label says so. */
+  /**
+   * The values that are chosen in the slot shown, except those that a quorum's label already names.
+   */
   readonly chosen: readonly ChosenModel[];
-  /** The banner for a broken rule or a safety violation. Null on a slide, which has its own. */
+  /**
+   * The broken rule or safety violation to report in the diagram's title. Null if there is none,
+   * and on a slide, which has its own banner for violations.
+   */
   readonly violation: {
     readonly kind: PropertyKind;
     readonly detail: string;
@@ -168,25 +239,37 @@ export type ClusterTarget =
 export interface ClusterHighlight {
   readonly servers: ReadonlySet<number>;
   readonly messages: ReadonlySet<number>;
-  /** The message under the pointer, which shows its whole label. */
+  /** The id of the hovered message, whose label is then shown in full. */
   readonly hovered?: number | undefined;
 }
 
-/** Moves messages between renders. */
+/**
+ * Supplies the positions of in-flight messages on each animation frame, so that they can move
+ * without a React render.
+ */
 export interface MessageMotion {
-  /** What travels along the arrow. A label that stays in place is easier to click. */
+  /**
+   * What moves along a message's arrow: its label, or a dot. With `dot` the label stays in place,
+   * which makes it easier to click.
+   */
   readonly moves: 'label' | 'dot';
-  /** Nothing moves, so a message with a pill on its arrow needs no dot. */
+  /**
+   * Whether nothing is moving, as when playback is paused. A message whose label is on its arrow
+   * then needs no dot.
+   */
   readonly isStill?: boolean;
-  /** From 0 at the sender to 1 at the receiver. `rest` is the position of the label. */
+  /**
+   * Returns how far a message has travelled, from 0 at the sender to 1 at the receiver.
+   * @param rest the position of the message's label on the same scale
+   */
   getProgress(id: number, rest: number): number;
   subscribe(onFrame: () => void): () => void;
 }
 
-/** What a box around rows adds to their height, in lines. */
+/** The extra height of a frame around some of a server card's rows, in lines of text. */
 export const BOX_LINES = 0.5;
 
-/** The last line of a message that is not on its way. */
+/** The last line of the label of a message that was dropped or is being held. */
 export const FATE_LINES = {
   dropped: [{ text: '× dropped', kind: 'strong' }],
   held: [{ text: '(held)', kind: 'strong' }],
@@ -195,6 +278,8 @@ export const FATE_LINES = {
 export const toPlainText = (lines: readonly TextLine[]): string =>
   lines.map((line) => line.map(({ text }) => text).join(' ')).join('; ');
 
-/** Ends a phrase that another follows. */
+/**
+ * Returns the words of a phrase with a comma added to the last, for when another phrase follows.
+ */
 export const withComma = (words: readonly string[]): readonly string[] =>
   words.map((word, i) => (i === words.length - 1 ? `${word},` : word));

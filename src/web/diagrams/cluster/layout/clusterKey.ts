@@ -2,7 +2,10 @@ import { explainSigns, SIGN_GAP } from '../../keySigns.ts';
 import type { ClusterModel } from '../types.ts';
 import type { Scene } from './layoutScene.ts';
 
-/** The legend under the cluster diagram, which explains the symbols that are drawn. */
+/**
+ * Returns the text of the legend under the cluster diagram, which explains the symbols that are
+ * currently drawn.
+ */
 export function formatClusterKey(model: ClusterModel, { messages, discTexts }: Scene): string {
   const servers = discTexts.length > 0 ? discTexts : model.servers;
   const parts = [

@@ -9,18 +9,21 @@ import type { RouteRoom } from './routes.ts';
 
 export interface Drawing extends RouteRoom {
   readonly options: ClusterOptions;
-  /** The boxes of the servers, in their order, and then those of the clients. */
+  /** The boxes of all the servers, in the model's order, followed by the boxes of the clients. */
   readonly nodes: readonly CenteredBox[];
   /** The box of each server and client, by its id. */
   readonly boxes: ReadonlyMap<number, CenteredBox>;
-  /** The cards of a ring of up to three servers, or else none. */
+  /** The servers' boxes if the servers form a ring of at most three. Empty in any other layout. */
   readonly triangle: readonly CenteredBox[];
   readonly partition: Partition | null;
-  /** The outlines around the majorities, in the order of the model. */
+  /** The outline around the servers of each majority, in the order of `ClusterModel.quorums`. */
   readonly outlines: readonly Path[];
-  /** The lines that labels should avoid: the majorities' outlines and the partition's line. */
+  /**
+   * The lines that labels should avoid: the outlines around majorities, and the line between the
+   * two sides of a network partition.
+   */
   readonly edges: readonly Path[];
-  /** The room that each text takes, including the notes and pills. */
+  /** The boxes of all the text placed so far, including notes and message labels. */
   readonly labels: readonly CenteredBox[];
   readonly notes: readonly PlacedNote[];
   readonly arrows: readonly Arrow[];
@@ -31,16 +34,21 @@ export interface Arrow {
   /** The sender's and the receiver's boxes. */
   readonly ends: readonly [CenteredBox, CenteredBox];
   readonly preferredSide: number;
-  /** Whether the arrow ends at a partition's line, because the partition has stopped its message. */
+  /**
+   * Whether a network partition stopped the message. Its arrow then ends at the line between the
+   * partition's two sides.
+   */
   readonly isBlocked: boolean;
   readonly path: Path;
   readonly pill?: Pill;
 }
 
 export interface PillForm {
-  /** How many of the label's lines have room. The others show on hover or focus. */
+  /**
+   * How many of the label's lines are always shown. The remaining lines appear on hover or focus.
+   */
   readonly visibleLines: number;
-  /** The message's lines, joined or wrapped. */
+  /** The lines of the message's label, after they have been joined or wrapped to fit. */
   readonly lines: readonly TextLine[];
   readonly size: Size;
   readonly cost: number;
@@ -50,9 +58,12 @@ export interface Pill extends PillForm {
   readonly label: CenteredBox;
   /** The label's position along its arrow, from 0 to 1. */
   readonly rest: number;
-  /** The path that the arrow must take for its label to stand here. */
+  /** The path that the message's arrow must take for its label to be at this position. */
   readonly path: Path;
-  /** Whether the label is plain text along its arrow, instead of a filled pill. */
+  /**
+   * Whether the label is drawn as plain text above its arrow, instead of on a filled, rounded
+   * background.
+   */
   readonly isPlain?: boolean;
 }
 
@@ -60,9 +71,12 @@ export interface PlacedNote {
   readonly kind: 'cut' | 'smaller-side' | 'larger-side' | 'quorum' | 'chosen';
   readonly lines: readonly TextLine[];
   readonly box: CenteredBox;
-  /** The servers that the note counts, where only its place tells them. */
+  /**
+   * The indexes of the servers that the note counts. Set for a note such as "cut off: 2 of 5",
+   * whose text does not name them.
+   */
   readonly members?: readonly number[];
-  /** Whether a line passes behind the note, which then needs a background. */
+  /** Whether a line passes behind the note. The note then needs a background to stay readable. */
   readonly isCrossed?: boolean;
   /** The colour of the majority that the note describes. */
   readonly styleIndex?: QuorumModel['styleIndex'];
@@ -70,7 +84,10 @@ export interface PlacedNote {
 
 export const ARROWHEAD_LENGTH = 0.75;
 
-/** The room that an arrow's head or cross takes. */
+/**
+ * Returns the box that an arrow's head occupies. For a message that a partition stopped, it is the
+ * box of the cross at the arrow's end.
+ */
 export function getHeadBox({ path, isBlocked }: Pick<Arrow, 'path' | 'isBlocked'>): CenteredBox {
   const tip = path.at(-1) as Point;
   const backwards = getDirection(tip, path.at(-2) as Point);
@@ -83,20 +100,29 @@ export const getBoxes = (
   ids: readonly number[],
 ): readonly CenteredBox[] => ids.flatMap((id) => boxes.get(id) ?? []);
 
-/** The arrows of these messages, in the same order. A hidden client's messages have none. */
+/**
+ * Returns the arrows of these messages, in the same order. Messages to or from a hidden client have
+ * no arrow and are skipped.
+ */
 export const getArrows = (
   { arrows }: Drawing,
   messages: readonly MessageModel[],
 ): readonly Arrow[] =>
   messages.flatMap((message) => arrows.find((arrow) => arrow.message === message) ?? []);
 
-/** Adds a note to the drawing. Null stands for a note that found no place, and adds nothing. */
+/**
+ * Returns the drawing with a note added. If `note` is null, because no place was found for it, the
+ * drawing is returned unchanged.
+ */
 export function addNote(drawing: Drawing, note: PlacedNote | null): Drawing {
   if (!note) return drawing;
   return { ...drawing, labels: [...drawing.labels, note.box], notes: [...drawing.notes, note] };
 }
 
-/** Gives an arrow its label, and moves it to the path on which the label has found room. */
+/**
+ * Returns the drawing with a label added to one message's arrow. The arrow is rerouted to
+ * `pill.path`, the path on which the label fits.
+ */
 export function addPill(drawing: Drawing, arrow: Arrow, pill: Pill): Drawing {
   const labelled = { ...arrow, path: pill.path, pill };
   return {

@@ -4,8 +4,8 @@ import type { Scene } from './layoutScene.ts';
 import type { NodeLayout } from './nodeLayout.ts';
 
 /**
- * The places to try for a line of text, as shares of the picture's width and height. The top
- * corners come first, since a ring of servers leaves them free.
+ * The positions to try for a line of text, as fractions of the diagram's width and height. The top
+ * corners come first, because a ring of servers leaves them free.
  */
 const PLACES = [
   { x: 1, y: 0 },
@@ -19,8 +19,8 @@ const EDGE_GAP = 0.5;
 const CLEARANCE = 0.2;
 
 /**
- * Finds a place at the picture's edge where a line of text covers nothing. The text keeps its size
- * when the diagram is zoomed.
+ * Returns a box at the diagram's edge in which a line of text would cover nothing, or undefined if
+ * there is none. The box is sized for text that does not scale with the diagram's zoom.
  */
 export function findFreeCorner(
   text: string,

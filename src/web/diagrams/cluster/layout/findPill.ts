@@ -26,8 +26,8 @@ import { getLabelSize, getNoteSize, wrapLine } from './textLayout.ts';
 /** The positions to try for a label, as fractions of its arrow's length, best first. */
 export const POSITIONS = [0.5, 0.44, 0.56, 0.37, 0.63, 0.3, 0.7, 0.2, 0.8];
 /**
- * The offsets to try between an arrow and its label's centre, with their costs. At a share of 0 the
- * label is centred on the arrow, and at 1 it stands beside it.
+ * The offsets to try between a message's arrow and the centre of its label, each with a penalty. A
+ * `share` of 0 centres the label on the arrow, and ±1 puts the label beside the arrow.
  */
 const OFFSETS = [
   { share: 0, cost: 0 },
@@ -35,18 +35,27 @@ const OFFSETS = [
   { share: 0.55, cost: 2.5 },
   { share: 1, cost: 5 },
 ].flatMap(({ share, cost }) => [...new Set([share, -share])].map((one) => ({ share: one, cost })));
-/** The directions and gaps to try for a label that stands apart, because its arrow is too short. */
+/**
+ * The directions and distances to try for a message label that is placed away from its arrow,
+ * because the arrow is too short to hold it.
+ */
 const DETACHED = [0, 1, -1].flatMap((x) =>
   [1, -1].flatMap((y) => [0.5, 1.2, 2].map((gap) => ({ x, y, gap }))),
 );
 const GAP = 0.25;
-/** The gap between an arrow and a label beside it, which leaves room for the message's dot. */
+/**
+ * The gap between an arrow and a label beside it, in em. It leaves space for the dot that
+ * represents the message on the arrow.
+ */
 const BESIDE_GAP = 0.45;
-/** The gap between an arrow and a plain label above it, which clears the arrowhead. */
+/**
+ * The gap between an arrow and a plain-text label above it, in em. It keeps the label clear of the
+ * arrowhead.
+ */
 const PLAIN_GAP = 0.51;
 const MAX_INLINE_WIDTH = { withFate: 17, other: 7.5 };
 const WRAP_WIDTHS = [7, 4];
-/** The length of an arrow that its label should leave uncovered. */
+/** How much of an arrow's length should stay visible outside its label, in em. */
 const VISIBLE_LENGTH = 6;
 const COST = {
   offCenter: 6,
@@ -72,7 +81,8 @@ function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[]
   function createForm(all: readonly TextLine[], cost: number, visibleLines = all.length): PillForm {
     return { lines: all, visibleLines, cost, size: getLabelSize(all.slice(0, visibleLines)) };
   }
-  // Only a fate or a short word joins a message's name. What it reports would read as part of that name.
+  // Two lines are joined only if they are short, or if the second says that the message was dropped
+  // or held. Otherwise the message's contents would read as part of its name.
   const hasOnlyFate = lines.length === 2 && (state === 'dropped' || state === 'held');
   const inline = createForm([lines.flat()], 0);
   const forms =
@@ -136,8 +146,9 @@ export function findPlainLabel({ message, path }: Arrow, drawing: Drawing): Pill
 }
 
 /**
- * Finds the best wording and place for a message's label that covers no node, text or arrowhead.
- * Null if every choice costs `maxCost` or more.
+ * Searches for the wording, position and arrow path that give a message's label the lowest penalty.
+ * The label never covers a server, a client, other text or an arrowhead. Returns null if every
+ * choice has a penalty of `maxCost` or more.
  */
 export function findPill(
   arrow: Arrow,
@@ -148,7 +159,7 @@ export function findPill(
   const others = drawing.arrows.filter((other) => other !== arrow);
   const taken = [...drawing.nodes, ...drawing.labels].map((box) => growBox(box, GAP));
   taken.push(...others.map(getHeadBox));
-  // On another link of a ring of discs, a pill would seem to travel along that one.
+  // In a ring of round servers, a label that covers another link would seem to belong to that link.
   const discs = drawing.nodes.filter(({ isRound }) => isRound);
   const otherLinks = pairs([...discs, ...discs.slice(0, 1)]).filter(
     (link) => !link.every((disc) => arrow.ends.includes(disc)),
@@ -157,7 +168,7 @@ export function findPill(
   function getCoverCost(label: CenteredBox): number {
     let cost = drawing.edges.some((edge) => pathCrossesBox(edge, label)) ? COST.overEdge : 0;
     if (otherLinks.some((link) => pathCrossesBox(link, label))) cost += COST.overLink;
-    // Beyond a partition's line, a message would seem to have got through.
+    // A label on the far side of a partition's line would suggest that the message got through.
     const isBeyond = (edge: Path): boolean =>
       pathCrossesBox(edge, label) || findCrossing([arrow.ends[0], label], edge) !== null;
     if (arrow.isBlocked && drawing.edges.some(isBeyond)) cost += COST.overArrow;
@@ -165,7 +176,7 @@ export function findPill(
     const crossed = others.filter(
       ({ message, path }) => !message.isMinor && pathCrossesBox(path, surroundings),
     ).length;
-    // In a crowd every place covers some arrows, and each further one matters little.
+    // With many arrows, every position covers some of them, so each further arrow costs little.
     return crossed === 0 ? cost : cost + COST.overArrow + crossed * COST.overEdge;
   }
 
@@ -212,7 +223,7 @@ function visitPlaces(
     const hidingCost = COST.hiddenLength * Math.max(0, VISIBLE_LENGTH - (length - hidden)) ** 2;
     for (const { share, cost } of OFFSETS) {
       const isBeside = Math.abs(share) === 1;
-      // A pill slides along its own length, so that the arrow still passes through it.
+      // An offset label shifts horizontally, so that the arrow still passes through it.
       const center = isBeside
         ? movePoint(point, { x: -dy, y: dx }, share * (reach + BESIDE_GAP))
         : { x: point.x + (share * size.width) / 2, y: point.y };
@@ -232,7 +243,8 @@ function visitPlaces(
     visit(center, 0.5, COST.detached + 2 * gap);
   }
   if (!isBlocked) return;
-  // Beside a stub, a pill stays on its sender's side of the partition's line.
+  // For an arrow that ends at a partition's line, also try beside the arrow, on the sender's side
+  // of the line.
   const reach = Math.abs(middle.x - (path[0] as Point).x) + size.width / 2 + BESIDE_GAP;
   const { y } = getPointOnPath(path, 0.3);
   for (const side of [-1, 1]) visit({ x: middle.x + side * reach, y }, 0.5, COST.detached);

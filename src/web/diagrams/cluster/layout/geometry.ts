@@ -11,11 +11,18 @@ import {
 
 // All lengths in the cluster diagram are in em.
 
-/** The box of a card, disc or label in the cluster diagram. `x` and `y` are its centre. */
+/**
+ * The bounding box of a server, client or label in the cluster diagram. `x` and `y` are its centre.
+ */
 export interface CenteredBox extends Point, Size {
-  /** Whether the box holds a disc, at whose edge arrows end. */
+  /**
+   * Whether the box contains a circle. Arrows then end at the circle's edge instead of the box's.
+   */
   readonly isRound?: boolean;
-  /** The part of a card that is always there. Routes aim at it, so that they stay as the card grows. */
+  /**
+   * The part of a server's card that is shown however many rows the card has. Arrows aim at this
+   * part, so that they do not move when the card grows.
+   */
   readonly core?: CenteredBox;
 }
 
@@ -43,8 +50,8 @@ export function getDirection(a: Point, b: Point): Point {
 const ORIGIN: Point = { x: 0, y: 0 };
 
 /**
- * Whether two boxes overlap, or are closer than `gap`. It compares their centres, since comparing
- * edges would round differently on the two sides of a symmetric picture.
+ * Whether two boxes overlap, or are closer than `gap`. It compares their centres, because comparing
+ * edges would round differently on the two sides of a symmetric diagram.
  */
 export function centeredBoxesOverlap(a: CenteredBox, b: CenteredBox, gap = 0): boolean {
   const offset = { x: Math.abs(a.x - b.x), y: Math.abs(a.y - b.y), width: 0, height: 0 };
@@ -90,7 +97,10 @@ export const fitBox = (
   height,
 });
 
-/** Where the line from `start`, which is inside a box, towards a point leaves the box, plus a margin. */
+/**
+ * Returns the point at which a line from `start` to `towards` leaves a box that has been enlarged
+ * by `margin`. `start` must be inside the box, and defaults to its centre.
+ */
 export function getEdgePoint(
   box: CenteredBox,
   towards: Point,
@@ -155,14 +165,20 @@ export function pathCrossesBox(path: Path, centered: CenteredBox): boolean {
   return false;
 }
 
-/** The point at fraction `t` of a path's segments. */
+/**
+ * Returns the point at fraction `t` (0 to 1) along a path. Every segment counts equally, whatever
+ * its length.
+ */
 export function getPointOnPath(path: readonly Point[], t: number): Point {
   const position = clamp(t, 0, 1) * (path.length - 1);
   const i = Math.min(path.length - 2, Math.floor(position));
   return interpolate(path[i] as Point, path[i + 1] as Point, position - i);
 }
 
-/** The part of a path up to fraction `t` of its segments. */
+/**
+ * Returns the part of a path from its start up to fraction `t` (0 to 1). Every segment counts
+ * equally, whatever its length.
+ */
 export const getPathUpTo = (path: Path, t: number): Path => [
   ...path.slice(0, Math.floor(t * (path.length - 1)) + 1),
   getPointOnPath(path, t),

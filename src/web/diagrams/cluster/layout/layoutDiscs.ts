@@ -24,30 +24,54 @@ import {
 } from './nodeLayout.ts';
 import { LINE_HEIGHT } from './textLayout.ts';
 
-/** The diameters to try for a server's disc, including the ring around it, largest first. */
+/**
+ * The diameters to try for the circle that represents a server, in em, largest first. They include
+ * the ring drawn around the circle.
+ */
 const DIAMETERS = [5.8, 5.2, 4.6, 4, 3.5];
 const SMALLEST_DIAMETER = 3;
 const LINK_LENGTH = { comfortable: 5, least: 1.6 };
-/** The width of the text at a server's disc. A full line fits "accepted 1.S1 a=x", and a short one "promised 1.S1". */
+/**
+ * The width of the line of text next to a server's circle, in em. `full` fits "accepted 1.S1 a=x",
+ * and `short` fits "promised 1.S1".
+ */
 const LINE_WIDTH = { full: 10.5, short: 7.2 };
-/** The gap between a disc and its text. The wide one clears the shape around a majority. */
+/**
+ * The gap between a server's circle and its text, in em, for a wide and a narrow diagram. The wide
+ * gap leaves space for the outline around a majority.
+ */
 const LINE_GAP = { wide: 0.7, narrow: 0.45 };
-/** How far the text of a disc at the ring's side moves outwards in a narrow picture, to clear the arrows to its neighbours. */
+/**
+ * How far to shift the text of a server on the left or right of the ring outwards, in em. This
+ * applies in a narrow diagram, and keeps the text off the arrows to neighbouring servers.
+ */
 const SIDE_SHIFT = 2.7;
 const EDGE_GAP = 0.4;
 /**
- * The share of the picture's height that stays free under the ring of servers, to balance the title
- * above it.
+ * The fraction of the diagram's height that stays empty under the ring of servers, to balance the
+ * title above it.
  */
 const FOOT_SHARE = 0.09;
-/** The greatest ratio of the server ring's width to its height, and of its height to its width. */
+/**
+ * Limits how far the ring of servers is stretched. `width` is the largest ratio of width to height,
+ * and `height` the largest ratio of height to width.
+ */
 const MAX_STRETCH = { width: 1.7, height: 1.1 };
-/** How far the second and fifth of five discs are lowered, as a share of the ring's height, to make room for a partition's line. */
+/**
+ * How far the two upper side servers in a ring of five are moved down, as a fraction of the ring's
+ * height. This makes space for the line that shows a network partition.
+ */
 const SHOULDER_DROP = 0.04;
-/** The least width of a picture in which the servers' texts stand beside their discs. */
+/**
+ * The minimum diagram width, in em, at which each server's text is placed beside its circle instead
+ * of above or below it.
+ */
 const WIDE_PICTURE = 43;
 
-/** Places the servers as a ring of discs. It shrinks the discs, and then the text, only until the links between them are long enough. */
+/**
+ * Lays out the servers as a ring of circles, for a cluster whose cards do not fit. It shrinks first
+ * the circles and then the text, until the links between servers are long enough.
+ */
 export function layoutDiscs(size: Size, counts: NodeCounts, maxZoom = 1): NodeLayout {
   for (const diameter of DIAMETERS) {
     const layout = arrange(size, counts, diameter, maxZoom);
@@ -80,10 +104,11 @@ function arrange(size: Size, counts: NodeCounts, diameter: number, zoom: number)
   const usesCorners = counts.clients <= 2;
   const gap = isWide ? LINE_GAP.wide : LINE_GAP.narrow;
   const lineRoom = LINE_HEIGHT + gap + EDGE_GAP;
-  // Up to three servers have none at the ring's sides.
+  // A ring of up to three servers has no server at its left or right side.
   const overhang = counts.servers > 3 ? LINE_WIDTH.short / 2 + SIDE_SHIFT : LINE_WIDTH.full / 2;
   const sideRoom = isWide ? gap + LINE_WIDTH.full + MARGIN : overhang - diameter / 2 + EDGE_GAP;
-  // Lines under a pentagon's base leave room for a straight partition between any two neighbours.
+  // With five servers, the bottom two have their text below them. That leaves space for a straight
+  // partition line between any two neighbours.
   const hasLineBelow = !isWide || counts.servers % 2 === 0 || counts.servers === 5;
   const roomBelow =
     Math.max(hasLineBelow ? lineRoom : MARGIN, isWide ? FOOT_SHARE * bounds.height : 0) +
@@ -108,11 +133,12 @@ function arrange(size: Size, counts: NodeCounts, diameter: number, zoom: number)
     const isAtBase = isAtEnd && y > ring.y && hasLineBelow;
     if (isWide && outwards !== 0 && !isAtBase) return placeLineBeside({ x, y, ...disc }, outwards);
     const isAtSide = !isAtEnd && counts.servers > 3;
-    // In a small ring, lines hang below their discs, and leave room above for a partition's line.
+    // In a small ring, the text goes below the circles, which leaves space above for a partition's
+    // line.
     const isAbove = y < ring.y - 0.01 && (isAtEnd || counts.servers > 5);
     const down = isAbove ? -1 : 1;
     const size = { width: isAtSide ? LINE_WIDTH.short : LINE_WIDTH.full, height: LINE_HEIGHT };
-    // Two lines at the same end of the ring meet in the middle.
+    // Two texts at the top or bottom of the ring could overlap in the middle, so they move apart.
     const overlap = Math.max(0, (size.width + EDGE_GAP) / 2 - Math.abs(x - ring.x));
     const centre = {
       x: x + outwards * (isAtSide ? SIDE_SHIFT : overlap),

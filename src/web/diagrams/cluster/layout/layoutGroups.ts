@@ -23,19 +23,22 @@ const MIN_CARD_WIDTH = 7.5;
 
 interface Spacing {
   /**
-   * The width of a server's card that has no frames around its rows, when the groups of servers
-   * stand in columns.
+   * The width of a server's card that has no frames around its rows, in em. It applies when each
+   * role's servers form a column.
    */
   readonly plain: number;
   readonly boxed: number;
   readonly columnGap: number;
-  /** The least width of a card, when the groups stand in rows. */
+  /** The minimum width of a server's card, in em, when each role's servers form a row. */
   readonly rowCardWidth: number;
   readonly rowLines: readonly number[];
   readonly rowGap: number;
 }
 
-/** The sizes and gaps to try, roomiest first. The first fits any card's text, and a label on a straight arrow. */
+/**
+ * The card sizes and gaps to try, from most to least spacious. The first entry fits any card's
+ * text, and a label on a straight arrow.
+ */
 const SPACINGS: readonly [Spacing, ...Spacing[]] = [
   { plain: 11.4, boxed: 15.9, columnGap: 10, rowCardWidth: 11.4, rowLines: [9], rowGap: 5 },
   { plain: 11.4, boxed: 14.4, columnGap: 7, rowCardWidth: 7, rowLines: [9, 5, 4, 3.5], rowGap: 4 },
@@ -43,7 +46,10 @@ const SPACINGS: readonly [Spacing, ...Spacing[]] = [
   { plain: 7.4, boxed: 9.6, columnGap: 2, rowCardWidth: 6, rowLines: [2.5, 2, 1], rowGap: 1.2 },
 ];
 
-/** One group's panel and cards. */
+/**
+ * The background box of one group of servers, such as the acceptors, and the cards of the servers
+ * in it.
+ */
 interface Panel {
   readonly box: GroupBox;
   readonly cards: readonly CardBox[];
@@ -55,8 +61,8 @@ interface Arrangement extends Pick<NodeLayout, 'clients'> {
 }
 
 /**
- * Places the servers in a group for each role: in columns from left to right or, in a tall area, in
- * rows. Shrinks the text only as a last resort.
+ * Lays out the servers in one group per role. The groups are columns from left to right, or rows if
+ * the area is tall. The text shrinks only as a last resort.
  */
 export function layoutGroups(
   size: Size,
@@ -81,11 +87,16 @@ export function layoutGroups(
   }
 }
 
-/** The centres of items of these lengths, from `start` on. */
+/**
+ * Returns the centres of items with these lengths when they are lined up from `start`, `gap` apart.
+ */
 const getCenters = (lengths: readonly number[], start: number, gap: number): readonly number[] =>
   lengths.map((length, i) => start + sum(lengths.slice(0, i)) + i * gap + length / 2);
 
-/** The centres of `count` cards around `center`, spread over at most `room`. */
+/**
+ * Returns the centres of `count` cards that are spaced evenly along one axis around `center`.
+ * @param room the total length available for the cards and their gaps
+ */
 function spreadCards(
   count: number,
   length: number,
@@ -96,7 +107,10 @@ function spreadCards(
   return Array.from({ length: count }, (_, i) => center + (i - (count - 1) / 2) * (length + gap));
 }
 
-/** The length of each of `count` cards that fill `room`. */
+/**
+ * Returns the length that each of `count` cards can have if they fill a total length of `room`,
+ * with the minimum gap between them.
+ */
 const share = (room: number, count: number): number => (room - (count - 1) * MIN_CARD_GAP) / count;
 
 const getTitleSize = (title: string): Size => ({
@@ -144,7 +158,7 @@ function arrangeColumns(
   return {
     panels,
     clients: placeClientsInRow(clients, widths[0] as number, bounds.height - CLIENT.height / 2),
-    // A single gap has to hold the labels of all messages.
+    // With only two columns, one gap has to hold the labels of all messages, so it must be wider.
     fits: gap >= spacing.columnGap * (groups.length > 2 ? 1 : 1.4),
   };
 }

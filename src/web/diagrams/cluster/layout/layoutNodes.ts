@@ -24,56 +24,96 @@ import { seatClients } from './seatClients.ts';
 import { type CardShape, createCardShape, PADDINGS } from './textLayout.ts';
 
 const MIN_CARD_GAP = 0.5;
-/** The length that the links between cards should keep when the text grows or the ring is full. */
+/**
+ * The minimum gap between server cards, in em, that must remain when the text is enlarged or the
+ * ring has many servers.
+ */
 const COMFORTABLE_LINK_LENGTH = 3;
-/** The share of a slide's area that cards may cover. */
+/** The largest fraction of the diagram's area that the servers' cards may cover on a slide. */
 const MAX_COVERAGE = 0.41;
 /**
- * The share of a slide's area that the servers' cards should cover. In a large area, the diagram is
- * enlarged towards this share.
+ * The fraction of the diagram's area that the servers' cards should ideally cover on a slide. In a
+ * large area, the diagram is enlarged towards this fraction.
  */
 const ZOOMED_COVERAGE = 0.27;
-/** The width that stays free beside two cards, for the label of a message between them. */
+/**
+ * The width, in em, to keep free between two server cards for the label of a message between them.
+ */
 const LABEL_ROOM = 13.5;
-/** The least width of a slide's picture, counted in cards. It limits the zoom, so that further height goes to the arrows. */
+/**
+ * The minimum width of the diagram on a slide, measured in card widths. It limits the zoom, so that
+ * extra height lengthens the arrows instead of enlarging the cards.
+ */
 const MIN_CARDS_ACROSS = 3.5;
 const CARD_WIDTH = 13.4;
-/** The width of a card that has room to say whether it counts promises or votes. */
+/**
+ * The width, in em, of a server card that is wide enough to say whether its count is of promises or
+ * of votes.
+ */
 const TALLY_CARD_WIDTH = 14.3;
-/** The width of a card that also has room for a longer value in its heading. */
+/**
+ * The width, in em, of a server card that is wide enough for both a labelled vote count and a
+ * longer value in its heading.
+ */
 const WIDE_CARD_WIDTH = 15;
-/** The width of a card with a single row. */
+/** The width, in em, of a server card that has only one row. */
 const SHORT_CARD_WIDTH = 11.6;
 const MIN_WIDE_ZOOM = 1.1;
-/** The limits of a slide's zoom. At the greatest, the diagram's text is as large as the caption. */
+/**
+ * The range of zoom factors for the diagram on a slide. At the maximum, the diagram's text is as
+ * large as the slide's caption.
+ */
 const SLIDE_ZOOM = { min: 1.112, max: 1.5 };
 const MAX_ASPECT_RATIO = 3.4;
 /**
- * The least gap between padded cards, with up to three servers and with more. A larger cluster
- * needs a smaller gap, because most of its messages cross the ring's middle.
+ * The minimum gap between padded server cards, in em: `few` for up to three servers and `many` for
+ * more. A larger cluster needs a smaller gap, because most of its messages cross the middle of the
+ * ring.
  */
 const PADDED_LINK_LENGTH = { few: 4.4, many: 2 };
-/** How much the margin around the ring grows when the cards have full padding. */
+/**
+ * How much the margin around the ring of servers grows when their cards have full padding, in em.
+ */
 const PADDED_MARGIN = 0.6;
-/** The size of the sandbox's picture above which its text is enlarged. */
+/** The size of the sandbox's cluster diagram, in em, above which its text is enlarged. */
 const SANDBOX_SIZE = { width: 51.9, height: 26 };
-/** The width of the picture from which the text grows when the servers are discs. */
+/**
+ * The diagram width, in em, above which the text is enlarged when the servers are drawn as circles.
+ */
 const DISCS_WIDTH = 55;
-/** The greatest gaps between the sandbox's three cards. Further room becomes a margin. */
+/**
+ * The maximum gaps between the cards of a three-server cluster in the sandbox, in em. Any remaining
+ * space becomes a margin.
+ */
 const TRIANGLE_GAP = { width: 19.6, height: 11.2 };
-/** The least gap between the two rows of three cards, for a client and a partition's line. */
+/**
+ * The minimum vertical gap between the top card and the two bottom cards of a three-server cluster,
+ * in em. It has to fit a client and the line that shows a partition.
+ */
 const MIN_TRIANGLE_HEIGHT = 7;
-/** The paddings to try for the sandbox's cards, each with the spare height that it requires. */
+/**
+ * The paddings to try for server cards in the sandbox, each with the spare diagram height that it
+ * requires.
+ */
 const SANDBOX_PADDINGS = [
   { padding: 1.4, spareHeight: 9 },
   { padding: 1, spareHeight: 4 },
   { padding: 0.5, spareHeight: Number.NEGATIVE_INFINITY },
 ];
-/** The greatest share of the sandbox's picture that more than three cards may cover. Their messages need the rest. */
+/**
+ * The largest fraction of the sandbox's diagram that the cards may cover when there are more than
+ * three servers. The remaining area is needed for their messages.
+ */
 const MAX_SANDBOX_COVERAGE = 0.21;
-/** The least gap between two of the sandbox's cards side by side, for a short label. */
+/**
+ * The minimum gap between two side-by-side server cards in the sandbox, in em. It fits a short
+ * message label.
+ */
 const MIN_SANDBOX_GAP = 7;
-/** The height of the cluster's title, as in clusterDiagram.css. It does not grow with the zoom. */
+/**
+ * The height of the cluster diagram's title, in em, which must match clusterDiagram.css. It does
+ * not grow with the zoom.
+ */
 const TITLE_HEIGHT = 2.3;
 
 export function layoutNodes(size: Size, counts: NodeCounts, density: Density): NodeLayout {
@@ -102,7 +142,11 @@ function addTitle({ zoom, bounds, servers, lines, clients, groups }: NodeLayout)
   };
 }
 
-/** Gives the cards the first of the paddings that leaves room for messages, without changing their rows or the size of the text. */
+/**
+ * Returns the layout with padding added to its server cards, using the first of `paddings` that
+ * leaves enough space for messages. The cards' rows and the text size do not change. Returns
+ * `tight` if no padding fits.
+ */
 function addPadding(
   size: Size,
   counts: NodeCounts,
@@ -110,13 +154,13 @@ function addPadding(
   paddings = PADDINGS,
 ): NodeLayout {
   const { width, lines } = tight.servers[0] as CardShape;
-  // In a narrow picture, pills need all the room above and below the cards.
+  // In a narrow diagram, message labels need all the space above and below the cards.
   if (tight.bounds.width < 2 * width + LABEL_ROOM) return tight;
   const linkLength = PADDED_LINK_LENGTH[counts.servers <= 3 ? 'few' : 'many'];
   const padded = paddings.map((padding) =>
     arrange(size, counts, createCardShape(width, lines, padding), tight.zoom),
   );
-  // The usual partition of five servers cuts off the first two, and its line needs room too.
+  // The usual partition of five servers cuts off the first two, and its line needs space too.
   const needsLine = counts.servers === 5 && canSplitStraight([0, 1], tight);
   const leavesRoom = (layout: NodeLayout): boolean =>
     hasRoom(layout) &&
@@ -125,7 +169,10 @@ function addPadding(
   return padded.find(leavesRoom) ?? tight;
 }
 
-/** Places the sandbox's servers on a ring: as cards if they fit at full size, otherwise as discs. */
+/**
+ * Lays out the sandbox's servers on a ring. They are drawn as cards if the cards fit at full size,
+ * and otherwise as circles.
+ */
 function layoutSandboxRing(size: Size, counts: NodeCounts): NodeLayout {
   const growth = Math.min(size.width / SANDBOX_SIZE.width, size.height / SANDBOX_SIZE.height);
   const zoom = clamp(growth, 1, MAX_ZOOM);
@@ -153,15 +200,15 @@ function layoutSandboxRing(size: Size, counts: NodeCounts): NodeLayout {
 }
 
 /**
- * Moves a ring of up to three cards inwards from the picture's edges, until the gaps between the
- * cards are no larger than their arrows need.
+ * Moves a ring of up to three server cards inwards from the diagram's edges, until the gaps between
+ * the cards are no larger than their arrows need.
  */
 function drawTogether(cards: readonly CardBox[]): readonly CardBox[] {
   const card = cards[0] as CardBox;
   const [left = 0, right = 0] = extent(cards, ({ x }) => x);
   const [top = 0, bottom = 0] = extent(cards, ({ y }) => y);
   const height = Math.min(bottom - top, card.height + TRIANGLE_GAP.height);
-  // In a low picture, the slanted links get their length from the width.
+  // If the diagram is not tall enough, widen the ring so that the slanted links keep their length.
   const missingHeight = card.height + TRIANGLE_GAP.height - height;
   const width = Math.min(right - left, card.width + TRIANGLE_GAP.width + 2 * missingHeight);
   const ring = {
@@ -174,8 +221,8 @@ function drawTogether(cards: readonly CardBox[]): readonly CardBox[] {
 }
 
 /**
- * Places a slide's servers on a ring, with the most detailed card that leaves room for messages.
- * Shrinks the text only as a last resort.
+ * Lays out a slide's servers on a ring, using the most detailed card that leaves space for
+ * messages. The text shrinks only as a last resort.
  */
 function layoutSlideRing(size: Size, counts: NodeCounts): NodeLayout {
   const { servers, cardLines } = counts;
@@ -192,7 +239,7 @@ function layoutSlideRing(size: Size, counts: NodeCounts): NodeLayout {
     min,
     max,
   );
-  // Most messages among five servers cross the middle, so neighbours can stand close.
+  // Most messages among five servers cross the middle, so neighbours can be close together.
   const [linkLength, abreast] = servers === 5 ? [1, 3] : [COMFORTABLE_LINK_LENGTH, 2];
   for (let zoom = maxZoom; zoom > 1.05; zoom *= 0.95) {
     const layout = arrange(size, counts, roomy, zoom);
@@ -203,7 +250,7 @@ function layoutSlideRing(size: Size, counts: NodeCounts): NodeLayout {
     full,
     createCardShape(CARD_WIDTH, 3),
     createCardShape(11.4, 3),
-    // Tall cards suit a phone, but more than three leave no room between them.
+    // Tall cards suit a phone, but more than three leave no space between them.
     ...(servers <= 3 ? [createCardShape(9, cardLines + 2)] : []),
     createCardShape(CARD_WIDTH, 2),
     createCardShape(9, 3),

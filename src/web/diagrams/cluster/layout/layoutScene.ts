@@ -16,15 +16,24 @@ import { trimCard } from './textLayout.ts';
 export interface Scene {
   readonly servers: readonly CardBox[];
   readonly clients: readonly PlacedClient[];
-  /** The text at each server's disc, in the servers' order. Empty if the servers are cards. */
+  /**
+   * The text next to each server's circle, in the order of the servers. Empty if the servers are
+   * drawn as cards.
+   */
   readonly discTexts: readonly DiscText[];
   readonly links: readonly PlacedLink[];
   readonly clientLinks: readonly Path[];
-  /** The line between a partition's two sides, which is drawn instead of the cut links. */
+  /**
+   * The line between the two sides of a network partition, which is drawn instead of the individual
+   * cut links. Null if no such line is drawn.
+   */
   readonly partition: Partition | null;
   /** The majorities, each with the SVG path of the shape around its members. */
   readonly quorums: readonly (QuorumModel & { readonly path: string })[];
-  /** The placed messages, sorted by id so that their elements keep their order and their focus. */
+  /**
+   * The messages with their positions. They are sorted by id, so that their DOM elements keep their
+   * order and keyboard focus between frames.
+   */
   readonly messages: readonly PlacedMessage[];
   readonly notes: readonly PlacedNote[];
 }
@@ -37,12 +46,14 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, density: De
   const options = CLUSTER_OPTIONS[density];
   const scene = placeAll(model, layout, options);
   if (!lacksCitedPill(scene)) return scene;
-  // What the clients wait for, and a disc's further lines, give way to the caption's evidence.
+  // A message that the caption refers to has no label. To make space, drop the clients' pending
+  // requests and the extra lines of the servers' texts.
   const clients = model.clients.map((client) => ({ ...client, request: undefined }));
   const quiet = model.servers.map((server) => ({ ...server, isActive: false }));
   const brief = placeAll({ ...model, clients, servers: quiet, subject: null }, layout, options);
   if (!lacksCitedPill(brief)) return brief;
-  // So do the running discs' lines, since the log also shows what they hold.
+  // If that is not enough, also drop most of the running servers' text, because the log shows their
+  // state too.
   const servers = model.servers.map((one) =>
     one.status === 'up'
       ? { ...one, discRows: one.discRows?.filter((row) => row.isHigherPromise) ?? [] }
@@ -61,12 +72,13 @@ function lacksCitedPill({ messages }: Scene): boolean {
 }
 
 /**
- * Places the nodes, notes, arrows and links in passes. Each pass avoids what the earlier ones have
- * placed, so the most important comes first.
+ * Lays out the servers, clients, notes, arrows and links in successive passes. Each pass avoids
+ * what earlier passes have placed, so the most important elements come first.
  */
 function placeAll(model: ClusterModel, layout: NodeLayout, options: ClusterOptions): Scene {
   const { drawing: withNodes, ...nodes } = placeNodes(model, layout, options);
-  // What is chosen comes before the messages, so that it keeps its place. A title says it instead.
+  // Notes on chosen values are placed before the messages, so that messages do not move them. If
+  // there is a title, it names the chosen value instead.
   const withChosen = layout.title ? withNodes : placeChosenNotes(model.chosen, withNodes);
   const { drawing: withArrows, pale } = placeArrows(model, withChosen);
   const withCuts = placeCutNotes(model, withArrows);
@@ -86,7 +98,10 @@ interface PlacedNodes
   readonly drawing: Drawing;
 }
 
-/** Places the servers and clients with their texts, the majorities' shapes and the partition's line. No message moves these. */
+/**
+ * Places the parts of the diagram whose positions do not depend on messages: the servers and
+ * clients with their texts, the shapes around majorities, and the line that shows a partition.
+ */
 function placeNodes(model: ClusterModel, layout: NodeLayout, options: ClusterOptions): PlacedNodes {
   const servers = layout.servers.map((box, i) => trimCard(box, model.servers[i] as ServerModel));
   const clients = placeClients(model, layout);

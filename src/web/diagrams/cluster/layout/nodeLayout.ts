@@ -4,13 +4,13 @@ import type { CenteredBox } from './geometry.ts';
 import type { CardShape } from './textLayout.ts';
 
 /**
- * The facts about a cluster that decide where its servers and clients stand. They are constant
- * during a run.
+ * The facts about a cluster that determine where its servers and clients are placed. They do not
+ * change during a run.
  */
 export interface NodeCounts {
   readonly servers: number;
   readonly clients: number;
-  /** For each client, the index of the server near which it stands in the sandbox. */
+  /** For each client, the index of the server next to which the sandbox draws it. */
   readonly homes?: readonly number[];
   readonly cardLines: number;
   readonly hasTitle?: boolean;
@@ -19,7 +19,7 @@ export interface NodeCounts {
 
 export type CardBox = CenteredBox & CardShape;
 
-/** One client, or a range of clients if there are too many to draw singly. */
+/** The box of one client, or of a range of clients if there are too many to draw individually. */
 export interface ClientBox extends CenteredBox {
   /** The index of the first client in the box, counted from 0. `last` is inclusive. */
   readonly first: number;
@@ -27,7 +27,10 @@ export interface ClientBox extends CenteredBox {
 }
 
 export interface LineBox extends CenteredBox {
-  /** Where the text stands: -1 left of its disc, 1 right of it, and 0 above or below it. */
+  /**
+   * The text's position relative to its server's circle: -1 for left, 1 for right, and 0 for above
+   * or below.
+   */
   readonly side: number;
 }
 
@@ -42,27 +45,35 @@ export interface NodeLayout {
   readonly bounds: Size;
   /** The servers' boxes, in the order of the model. */
   readonly servers: readonly CardBox[];
-  /** Where each server has its line of text, if the servers are discs instead of cards. */
+  /**
+   * The box for each server's line of text. Set only if the servers are drawn as circles instead of
+   * cards.
+   */
   readonly lines?: readonly LineBox[];
-  /** The strip at the top that a title takes. */
+  /** The area at the top of the diagram that is reserved for the title, if there is one. */
   readonly title?: CenteredBox;
   readonly clients: readonly ClientBox[];
   readonly groups: readonly GroupBox[];
 }
 
-/** The margin around the ring of servers, which leaves room for outlines. */
+/**
+ * The margin around the ring of servers, in em. It leaves space for the outlines around majorities.
+ */
 export const MARGIN = 0.85;
-/** The shortest link that can show an arrow. */
+/** The minimum length of a link between two servers that can still show an arrow, in em. */
 export const MIN_LINK_LENGTH = 1.6;
 export const MAX_ZOOM = 1.9;
 export const MIN_ZOOM = 0.3;
 export const CLIENT: Size = { width: 2.9, height: 2 };
-/** The size of a client's box when it says what it waits for, such as "C1 waits for a=x". */
+/** The size of a client's box when it shows a pending request, such as "C1 waits for a=x". */
 export const WAITING_CLIENT: Size = { ...CLIENT, width: 11.6 };
 export const CLIENT_ROW_HEIGHT = 4.6;
 const CLIENT_RANGE_WIDTH = 5.6;
 
-/** Spreads the clients over `width`, from the left edge. */
+/**
+ * Returns boxes for `count` clients, spread evenly in a row from x = 0 to `width`. If they do not
+ * all fit, each box represents a range of clients.
+ */
 export function placeClientsInRow(count: number, width: number, y: number): readonly ClientBox[] {
   const capacity = (boxWidth: number) => Math.max(1, Math.floor(width / (boxWidth + 0.4)));
   const perBox =
@@ -78,7 +89,10 @@ export function placeClientsInRow(count: number, width: number, y: number): read
   }));
 }
 
-/** Places cards on a ring that is stretched to touch all four sides of the area. The first is at the top, but two stand side by side. */
+/**
+ * Places `count` server cards on a ring that is stretched to touch all four sides of `area`. The
+ * first card is at the top, unless there are exactly two, which are placed side by side.
+ */
 export function placeOnRing(count: number, area: CenteredBox, card: CardShape): readonly CardBox[] {
   const { width, height } = card;
   const start = count === 2 ? Math.PI : -Math.PI / 2;

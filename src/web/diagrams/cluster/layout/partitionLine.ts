@@ -18,7 +18,7 @@ import { MARGIN, type NodeLayout, WAITING_CLIENT } from './nodeLayout.ts';
 
 export interface Partition {
   readonly line: Path;
-  /** The polygon that covers the partition's smaller side of the picture. */
+  /** The polygon that covers the part of the diagram on the partition's smaller side. */
   readonly ground: Path;
   /** The servers on each side, as indexes into the model's servers. The smaller side is first. */
   readonly sides: Sides<number>;
@@ -26,7 +26,7 @@ export interface Partition {
 
 type Sides<T> = readonly [readonly T[], readonly T[]];
 
-/** The points whose projection on the normal is at most the limit. */
+/** A half-plane: the set of points whose projection onto `normal` is at most `limit`. */
 interface HalfPlane {
   readonly normal: Point;
   readonly limit: number;
@@ -35,13 +35,22 @@ interface HalfPlane {
 const NO_CLIENTS: Sides<Point> = [[], []];
 const DIRECTIONS = 72;
 const MIN_GAP = 0.4;
-/** The bonus for a horizontal or vertical partition line, in em of the gap between the sides. */
+/**
+ * The score bonus for a partition line that is horizontal or vertical. A candidate line otherwise
+ * scores the width, in em, of the gap that it passes through.
+ */
 const STRAIGHT_BONUS = 4;
-/** The least gap between a partition's line and a client. */
+/** The minimum gap between a client and the line that shows a partition, in em. */
 const CLIENT_GAP = 0.5;
-/** The least gap between a partition's line and a server, for an arrow that ends at the line. */
+/**
+ * The minimum gap between a server and the line that shows a partition, in em. It leaves space for
+ * the arrow of a blocked message, which ends at the line.
+ */
 const STUB_ROOM = 1.3;
-/** The greatest share of the picture's width that a client's box is assumed to take. */
+/**
+ * The largest fraction of the diagram's width that a client's box is assumed to take when a
+ * partition's line is routed around it.
+ */
 const MAX_CLIENT_SHARE = 0.24;
 
 /**
@@ -154,8 +163,9 @@ export function canSplitStraight(side: readonly number[], layout: NodeLayout): b
 }
 
 /**
- * The corners of the clients' boxes on each side of a partition. A client belongs to the only side
- * that it can reach, or else to that of the server near which it stands.
+ * Returns the corners of the clients' boxes, grouped by side of the partition. A client that can
+ * reach only one side belongs to that side. Any other client belongs to the side of the server that
+ * it is drawn next to.
  */
 function getClientCorners(
   { servers, clients, cuts }: Pick<ClusterModel, 'servers' | 'clients' | 'cuts'>,
@@ -179,8 +189,9 @@ function getClientCorners(
 }
 
 /**
- * The straight strips of free room between two sets of servers. Among discs, a slanted strip must
- * also have room for the arrows that end at the partition's line.
+ * Returns the straight strips of empty space between two sets of servers, through which a
+ * partition's line could pass. If the servers are drawn as circles, a slanted strip must also be
+ * wide enough for the arrows that end at the line.
  */
 function listCorridorsBetween(
   [smaller, larger]: Sides<number>,
@@ -202,7 +213,7 @@ function findStraightGround(
 }
 
 /**
- * A straight strip of free room between two sets of points. It reaches from `start` to `end`,
+ * A straight strip of empty space between two sets of points. It extends from `start` to `end`,
  * measured along `normal`.
  */
 interface Corridor {
@@ -225,9 +236,9 @@ function listCorridors(inside: Path, outside: Path): readonly Corridor[] {
 }
 
 /**
- * The half-plane that holds a partition's smaller side, with its edge in the best of these free
- * strips between the two sides. The edge runs midway between the servers, or as near to the middle
- * as the clients allow.
+ * Returns the half-plane that contains a partition's smaller side, or null if none fits. Its edge
+ * runs through the best of `corridors`, the empty strips between the two sides. The edge is midway
+ * between the servers, or as near to the middle as the clients allow.
  */
 function findHalfPlane(
   corridors: readonly Corridor[],
@@ -250,8 +261,9 @@ function findHalfPlane(
 }
 
 /**
- * Returns a function that tells whether a straight line can separate this server and a first list
- * of clients from the other servers and a second list of clients.
+ * Returns a function that checks whether `server` could be shown as partitioned from the other
+ * servers by one straight line. The function takes two lists of client boxes: those that must be on
+ * this server's side, and those that must be on the other side.
  */
 export function createCutOffTest(
   server: number,
@@ -280,7 +292,11 @@ function clip(polygon: Path, { normal, limit }: HalfPlane): Path {
   });
 }
 
-/** The polygon around a partition's smaller side, bounded by a horizontal line with a step in the middle. It suits a narrow ring. */
+/**
+ * Returns the polygon around a partition's smaller side, bounded by a horizontal line with a
+ * vertical step in the middle. This shape suits a narrow ring of servers. Null if such a line does
+ * not separate the sides.
+ */
 function findSteppedGround(
   [smaller]: Sides<number>,
   { bounds, servers, lines = [] }: NodeLayout,
@@ -308,8 +324,9 @@ function findSteppedGround(
 }
 
 /**
- * A partition's line: the part of its polygon's outline that is neither the picture's edge nor
- * behind the title. Null if that part is in several pieces.
+ * Returns the line to draw for a partition, given the polygon around its smaller side. The line is
+ * the part of the polygon's outline that is neither on the diagram's edge nor behind the title.
+ * Null if that part is in several pieces.
  */
 function getInnerEdge(whole: Path, { bounds, title }: NodeLayout): Path | null {
   const top = title?.height ?? 0;

@@ -12,25 +12,31 @@ const isPale = ({ isFaint, isMinor }: MessageModel): boolean => Boolean(isFaint 
 
 interface PlacedArrows {
   readonly drawing: Drawing;
-  /** The faint and minor messages, in the order in which they may get a label. */
+  /**
+   * The messages that are drawn faintly (`isFaint` or `isMinor`), in the order in which they are
+   * considered for a label.
+   */
   readonly pale: readonly MessageModel[];
 }
 
 /**
- * Adds an arrow for every message, and labels the messages that are neither faint nor minor. The
- * faint and minor ones are routed last, so that they move no label, unless they end at a
- * partition's line or a label would hide their arrowhead.
+ * Adds an arrow for every message, and labels the prominent messages (those that are neither
+ * `isFaint` nor `isMinor`). The other messages are routed last, so that they do not displace any
+ * label. A faint or minor message is routed first only if it ends at a partition's line, or if a
+ * label would otherwise hide its arrowhead.
  */
 export function placeArrows(model: ClusterModel, drawing: Drawing): PlacedArrows {
   const pale = model.messages.filter(isPale);
   const strong = model.messages.filter((message) => !isPale(message));
-  // Of the cited messages, the one with the most to say has the fewest places for its pill.
+  // Among the messages that the caption refers to, the one with the longest label has the fewest
+  // possible positions, so it goes first.
   const citedFirst = sort(strong, ({ isCited, lines }) => (isCited ? -lines.length : 0));
   const isStopped = ({ from, to, state }: MessageModel): boolean =>
     drawing.partition !== null && state === 'dropped' && isCut(model, from, to);
   const routing = { strong, isStopped };
 
-  // Between two groups of roles, a repeated pill would take the only place beside a pale reply.
+  // Between two groups of roles, a repeated label would take the only position beside a faint
+  // reply.
   const hasPaleReply = pale.some(({ from, to }) =>
     strong.some((one) => one.from === to && one.to === from),
   );
@@ -60,7 +66,10 @@ function listHiddenHeads(
     .map(({ message }) => message);
 }
 
-/** Labels the faint messages, in the room that everything else has left. */
+/**
+ * Adds labels to the faintly drawn messages, in whatever space is left after everything else has
+ * been placed.
+ */
 export function placeContextPills(pale: readonly MessageModel[], drawing: Drawing): Drawing {
   const { labelsPaleMessages, repeatsPills } = drawing.options;
   if (!labelsPaleMessages) return drawing;

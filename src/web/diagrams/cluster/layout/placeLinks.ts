@@ -21,7 +21,9 @@ export interface PlacedLink {
   readonly ends: readonly [number, number];
   readonly path: Path;
   readonly isCut: boolean;
-  /** Whether the link's line is drawn. A link that is not drawn still has its menu. */
+  /**
+   * Whether the link's line is drawn. The user can still open the menu of a link that is not drawn.
+   */
   readonly isDrawn: boolean;
 }
 
@@ -72,7 +74,11 @@ export function placeLinks(model: ClusterModel, drawing: Drawing): readonly Plac
   });
 }
 
-/** The lines from each waiting client to the server that it has asked, where nothing is in the way. */
+/**
+ * Returns a line from each waiting client to the server to which it sent its request. A line is
+ * left out if a message's arrow already connects the two, or if it would cross a label, a server or
+ * another client.
+ */
 export function placeClientLinks({ clients }: ClusterModel, drawing: Drawing): readonly Path[] {
   const { boxes } = drawing;
   return clients.flatMap(({ id, server }) => {
@@ -86,7 +92,10 @@ export function placeClientLinks({ clients }: ClusterModel, drawing: Drawing): r
   });
 }
 
-/** Labels the two sides of a partition's line or, without one, each link that is cut. */
+/**
+ * Adds the notes that describe cut links. If a partition's line is drawn, each side gets a note
+ * such as "cut off: 2 of 5". Otherwise the individual cut links are labelled.
+ */
 export function placeCutNotes(model: ClusterModel, start: Drawing): Drawing {
   const { partition } = start;
   if (partition)
@@ -121,8 +130,9 @@ function findCutNote(
 }
 
 /**
- * Places the note that counts the acceptors on one side of a partition, such as "cut off: 2 of 5",
- * as near to the line's left end as there is room.
+ * Returns the note that counts the acceptors on one side of a partition, such as "cut off: 2 of 5".
+ * The note is placed as near to the left end of the partition's line as it fits. Null if it fits
+ * nowhere.
  */
 function findSideNote(
   { servers }: ClusterModel,

@@ -18,37 +18,44 @@ export interface PlacedMessage
   extends Omit<Arrow, 'pill'>,
     Pick<Pill, 'label' | 'rest' | 'visibleLines' | 'lines' | 'isPlain'> {}
 
-/** The size of the square to click on a message without a label. It shrinks to keep off the centre of another such square. */
+/**
+ * The size, in em, of the square click target of a message that has no label. A target shrinks from
+ * `usual` down to `least` so that it stays `clearance` away from the centre of any other target.
+ */
 const HANDLE = { usual: 1.8, least: 0.8, clearance: 0.15 };
 /**
- * Closely spaced fractions of an arrow's length. They are tried for a message's dot or click target
- * when its usual positions are covered.
+ * Closely spaced positions along an arrow, as fractions of its length. They are the fallback for a
+ * message's dot or click target when its preferred positions are covered.
  */
 const ALL_POSITIONS = range(0.06, 0.95, 0.02);
 const DOT_CLEARANCE = 0.4;
 const MAX_MESSAGES_ALL_LABELLED = 4;
 /**
- * The highest cost at which a message still gets a label, by how much the label matters. A needed
- * one may be shortened or bend its arrow, and a repeated one must fit as it is.
+ * The highest placement penalty at which a message still gets a label, by the label's importance. A
+ * `needed` label may be shortened or may bend its arrow. A `repeat` of a label that is already
+ * shown must fit unchanged.
  */
 const MAX_COST = { needed: 190, context: 36, optional: 14, repeat: 7 } as const;
 /**
- * How much lower a label's cost must be on a later message of its group, such as a broadcast, for
- * the label to move to that message.
+ * A group of messages, such as a broadcast, shares one label. This is how much lower the placement
+ * penalty must be on a later message of the group for the label to move there.
  */
 const MIN_GAIN = 2;
 const FIRST_TRIED_MEMBERS = 4;
 
 /**
- * An arrow's horizontal extent, divided among the pieces into which other arrows cut it. A label
- * reads best on the arrow where this is greatest.
+ * Returns an arrow's horizontal extent, divided by the number of pieces into which other arrows cut
+ * it. A label is easiest to read on the arrow with the highest result.
  */
 function getClearWidth({ path }: Arrow, arrows: readonly Arrow[]): number {
   const crossings = arrows.filter((other) => other.path !== path && findCrossing(path, other.path));
   return Math.abs(getPointOnPath(path, 1).x - getPointOnPath(path, 0).x) / (crossings.length + 1);
 }
 
-/** Labels one message of each group, such as a broadcast, where there is room. */
+/**
+ * Labels one message in each group of messages, such as a broadcast, if there is space for the
+ * label.
+ */
 export function placePills(messages: readonly MessageModel[], start: Drawing): Drawing {
   const { options } = start;
   const arrows = getArrows(start, messages);
@@ -62,7 +69,8 @@ export function placePills(messages: readonly MessageModel[], start: Drawing): D
       : group;
     const cited = members.filter(({ message }) => message.isCited);
     if (cited.length > 0) {
-      // Where a cited arrow has no room, another of its broadcast can carry the pill.
+      // If the arrow that the caption refers to has no space, another arrow of its broadcast can
+      // carry the label.
       const copies = options.sharesBroadcastPills ? listCopies(cited[0] as Arrow, members) : [];
       drawing = labelOneOf([...cited, ...copies], drawing, MAX_COST.needed, isCrowded);
     } else if (rank < options.maxPills) {
@@ -73,8 +81,8 @@ export function placePills(messages: readonly MessageModel[], start: Drawing): D
 }
 
 /**
- * Labels each of these messages that has no label yet, if the messages are few and its label has
- * room.
+ * Adds a label to each of these messages that has none yet, where the label fits. It does nothing
+ * if there are more than `MAX_MESSAGES_ALL_LABELLED` messages.
  */
 export function repeatPills(messages: readonly MessageModel[], start: Drawing): Drawing {
   const arrows = getArrows(start, messages);
@@ -104,7 +112,11 @@ const listCopies = ({ message: cited }: Arrow, members: readonly Arrow[]): reado
       !message.isCited && message.from === cited.from && message.state === cited.state,
   );
 
-/** The highest cost at which a group of messages that the caption does not cite still gets a label. The first group has rank 0. */
+/**
+ * Returns the highest placement penalty at which a group of messages still gets a label, for a
+ * group that the caption does not refer to.
+ * @param rank the group's position in the labelling order, from 0
+ */
 function getUncitedCost(members: readonly Arrow[], rank: number, { options }: Drawing): number {
   if (!options.insistsOnPills) return rank === 0 ? MAX_COST.context : MAX_COST.optional;
   const isContext = members.every(({ message }) => message.isFaint);
@@ -112,8 +124,8 @@ function getUncitedCost(members: readonly Arrow[], rank: number, { options }: Dr
 }
 
 /**
- * Adds one label for a group of arrows, on the arrow where it costs least. Adds none if it costs
- * `maxCost` or more on every arrow.
+ * Adds one label for a group of arrows, on the arrow where its placement penalty is lowest. Adds no
+ * label if the penalty is `maxCost` or more on every arrow.
  */
 function labelOneOf(
   members: readonly Arrow[],
@@ -121,7 +133,7 @@ function labelOneOf(
   maxCost: number,
   isCrowded = false,
 ): Drawing {
-  // A wide search is slow, so a few members, spread over the group, get a narrow one first.
+  // A full search is slow, so first try a few arrows, spread over the group, with a low cost limit.
   const stride = Math.ceil(members.length / FIRST_TRIED_MEMBERS);
   const few = members.filter((_, i) => i % stride === 0);
   const narrowCost = isCrowded ? MAX_COST.context : MAX_COST.optional;
@@ -141,7 +153,10 @@ function labelOneOf(
   return drawing;
 }
 
-/** The messages as they are drawn. One without a label gets a square to click, where its arrow is least crowded. */
+/**
+ * Returns the final geometry of every message. A message without a label gets a square click target
+ * instead, on the least crowded part of its arrow.
+ */
 export function placeMessages(drawing: Drawing): PlacedMessage[] {
   const covers = [...drawing.nodes, ...drawing.labels];
   const handles: CenteredBox[] = [];
@@ -161,8 +176,9 @@ export function placeMessages(drawing: Drawing): PlacedMessage[] {
 }
 
 /**
- * Where a message's dot or cross lies along its arrow, from 0 to 1: at its label, or else at the
- * nearest position that no text or node covers.
+ * Returns the position of a message's dot (or cross, if it was dropped) along its arrow, from 0 to
+ * 1. This is the label's position, or the nearest position to it that no other text, server or
+ * client covers.
  */
 function findDotPosition({ path, label, rest }: Pill, covers: readonly CenteredBox[]): number {
   const isClear = (t: number): boolean =>

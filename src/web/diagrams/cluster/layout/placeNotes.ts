@@ -16,17 +16,24 @@ import {
 } from './geometry.ts';
 import { getNoteSize, wrapLine } from './textLayout.ts';
 
-/** The cost of each line of a note, counted like a distance in em. */
+/**
+ * The penalty for each line of text in a note. Placement penalties are in the same unit as the
+ * note's distance from its servers, in em.
+ */
 const WRAP_COST = 2.5;
 const CROSSING_COST = 18;
 /**
- * How much nearer a note must be to a server that it describes than to any other node. Otherwise it
- * seems to describe that node, and costs `STRAY_COST`.
+ * How much nearer, in em, a note must be to a server that it describes than to any other server or
+ * client. A note that is not this much nearer seems to describe the wrong node, and gets the
+ * penalty `STRAY_COST`.
  */
 const STRAY_MARGIN = 1.5;
 const STRAY_COST = 50;
 const OFF_GROUND_COST = 7;
-/** The distance within which an unrelated node adds to the cost of a note outside its majority's shape. */
+/**
+ * A note that is outside its majority's outline gets an extra penalty if an unrelated server or
+ * client is nearer than this distance, in em.
+ */
 const STRANGER_REACH = 10;
 const EDGE_GAP = 0.3;
 
@@ -42,8 +49,9 @@ const listPaths = ({ edges, arrows }: Drawing): readonly Path[] => [
 ];
 
 /**
- * Finds a place for a note among the cards that it is about, on one line or wrapped. It keeps off
- * the lines and the `reserved` boxes if it can, and prefers to stand inside the polygon `ground`.
+ * Finds a position for a note among the server cards that it describes, on one line or wrapped. The
+ * note avoids lines and the `reserved` boxes if it can, and prefers to be inside the polygon
+ * `ground`. Returns null if it fits nowhere.
  */
 export function placeAmong(
   label: TextLine,
@@ -70,7 +78,10 @@ interface NoteSearch
 }
 
 const MAX_CACHED_SEARCHES = 8;
-/** Finds a note's place, with a cache. A search tries thousands of places, and most steps of a run would repeat the last search. */
+/**
+ * A memoized `searchForPlace`, keyed by the search's JSON. A search for a note's position tries
+ * thousands of candidates, and most steps of a run would repeat the previous search.
+ */
 const searchOnce = memoize((json) => searchForPlace(JSON.parse(json)), MAX_CACHED_SEARCHES);
 
 function searchForPlace(search: NoteSearch): NotePlace | null {
@@ -97,7 +108,7 @@ function searchForPlace(search: NoteSearch): NotePlace | null {
   for (const [i, lines] of wrappings.entries()) {
     if (isJsonEqual(lines, wrappings[i - 1])) continue;
     const size = getNoteSize(lines);
-    // The coarse grid's best place rules out most of the fine one.
+    // The best position on the coarse grid rules out most positions on the fine grid.
     for (const steps of [8, 48]) visitGrid(bounds, steps, (point) => tryAt(point, lines, size));
   }
   return best;
@@ -109,7 +120,10 @@ function visitGrid({ width, height }: Size, steps: number, visit: (point: Point)
       visit({ x: (column * width) / steps, y: (row * height) / steps });
 }
 
-/** A note at the first place that is free of texts and lines. Null if there is none. */
+/**
+ * Returns a note at the first of `places` where it covers no node, text or line and where
+ * `isAllowed` accepts it. Null if there is no such place.
+ */
 export function findNote(
   kind: PlacedNote['kind'],
   line: TextLine,

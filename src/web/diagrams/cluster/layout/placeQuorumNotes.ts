@@ -8,14 +8,23 @@ import { placeAmong } from './placeNotes.ts';
 import { TRIANGLE_SIDES } from './routeArrows.ts';
 import { getStraightRoute } from './routes.ts';
 
-/** The room kept free at the middle of an arrow's path, where its label usually stands. */
+/**
+ * The size of the area that notes avoid at the middle of an arrow, in em. The arrow's label usually
+ * goes there.
+ */
 const PILL_ROOM = { width: 9, height: 2.6 };
-/** The room kept free along the rest of an arrow's path, where a note would read as its label. */
+/**
+ * The size of the areas that notes avoid along the rest of an arrow, in em. A note there would be
+ * mistaken for the arrow's label.
+ */
 const ROUTE_ROOM = { width: 3, height: 4 };
 
 const getPillRoom = (route: Path): CenteredBox => ({ ...getPointOnPath(route, 0.5), ...PILL_ROOM });
 
-/** Places the notes that say which value is chosen. They outlast the messages, so they keep off the paths that later arrows will take. */
+/**
+ * Adds the notes that say which value is chosen. These notes stay on screen longer than any
+ * message, so they avoid the paths that later arrows will take.
+ */
 export function placeChosenNotes(choices: readonly ChosenModel[], start: Drawing): Drawing {
   const routes = listUsualRoutes(start);
   const reserved = routes.flatMap((route) => [
@@ -46,8 +55,10 @@ export const placeQuorumNotes = (quorums: readonly QuorumModel[], start: Drawing
   );
 
 /**
- * Places the note that says what a majority did. The note only counts the members if it clearly
- * belongs to their outline, `ground`, and otherwise names them.
+ * Returns the note that says what a majority did, or null if it fits nowhere. If the note clearly
+ * belongs to the majority's outline, it gives a count, such as "2 of 3 accepted". Otherwise it
+ * names the servers.
+ * @param ground the outline around the majority
  */
 function findQuorumNote(quorum: QuorumModel, ground: Path, drawing: Drawing): PlacedNote | null {
   const { options, outlines, edges, arrows } = drawing;

@@ -16,7 +16,10 @@ import { type ClientBox, type LineBox, MARGIN, type NodeLayout } from './nodeLay
 import { fitRow, getLineWidth, ICON_WIDTH, LINE_HEIGHT, PART_GAP } from './textLayout.ts';
 
 export interface PlacedClient {
-  /** The clients in this box. Several share one if there are too many to draw singly. */
+  /**
+   * The clients that this box represents. Several clients share a box if there are too many to draw
+   * individually.
+   */
   readonly members: readonly ClientModel[];
   readonly box: CenteredBox;
   readonly parts: TextLine;
@@ -25,15 +28,23 @@ export interface PlacedClient {
 
 export interface DiscText {
   readonly box: LineBox;
-  /** What the server's text says. The rows form a column beside a disc, and a line above or below it. */
+  /**
+   * The rows of text for a server that is drawn as a circle. They are stacked if the text is beside
+   * the circle, and joined on one line if it is above or below.
+   */
   readonly rows: readonly CardRow[];
 }
 
 const CLIENT_PADDING = 1.4;
-/** The least gap between a client and a server, for the request's arrow. */
+/**
+ * The minimum gap between a client and a server, in em. It leaves space for the request's arrow.
+ */
 export const REQUEST_ROOM = 2.4;
 const GAP = 0.3;
-/** The gaps between the rows of a disc's text, as in serverDisc.css. */
+/**
+ * The gaps between the rows of text next to a server's circle, in em, when the rows are stacked and
+ * when they share a line. They must match serverDisc.css.
+ */
 const ROW_GAP = { column: 0.15, line: 1 };
 const MAX_DISC_ROWS = { subject: 4, proposer: 3, other: 1 };
 export const MAX_DISC_TEXT_HEIGHT = MAX_DISC_ROWS.subject * (LINE_HEIGHT + ROW_GAP.column);
@@ -42,7 +53,7 @@ export function placeClients(model: ClusterModel, layout: NodeLayout): readonly 
   const { bounds, clients, servers, groups, lines = [] } = layout;
   function widen(box: ClientBox, width: number): CenteredBox {
     if (width <= box.width) return box;
-    // In a corner it grows inwards, and stays in line with the card below it.
+    // In a corner, the client's box grows inwards and stays aligned with the card below it.
     const margin = clamp(Math.min(box.x, bounds.width - box.x) - box.width / 2, 0, 2 * MARGIN);
     return { ...fitBox(box, { ...box, width }, bounds, margin), y: box.y };
   }
@@ -80,7 +91,10 @@ export function placeClients(model: ClusterModel, layout: NodeLayout): readonly 
   });
 }
 
-/** Places the text at each server's disc: one row, or more for proposers and the caption's server. Empty if the servers are cards. */
+/**
+ * Places the text next to each server's circle. Most servers get one row. Proposers and the server
+ * that the caption is about can get more. Returns an empty array if the servers are drawn as cards.
+ */
 export function placeDiscTexts(
   model: ClusterModel,
   { lines = [], bounds, servers }: NodeLayout,
@@ -131,10 +145,10 @@ export function placeDiscTexts(
     const outwards = Math.sign(Math.round(disc.x - bounds.width / 2));
     const mayGrow = maxRows > 1 || home.side !== 0;
     for (const count of range(mayGrow ? Math.min(maxRows, discRows.length) : 0, 0, -1)) {
-      // Several rows read better as a column beside the disc than as a line above or below it.
+      // Several rows read better as a column beside the circle than as a line above or below it.
       const mayMove = count > 1 && home.side === 0;
       const beside = mayMove ? fitAt(placeLineBeside(disc, outwards || 1), count) : undefined;
-      // Off the middle, a long line would run into a neighbour's.
+      // Away from the horizontal centre, a long line would run into a neighbour's text.
       const mayStay = !mayMove || outwards === 0;
       const text = beside ?? (mayStay ? fitAt(home, count) : undefined);
       if (text) return text;
@@ -150,7 +164,10 @@ export function placeDiscTexts(
   return texts;
 }
 
-/** The box that a disc's text takes. Beside a disc, the edge that faces the disc stays in place. */
+/**
+ * Returns the bounding box of the text next to a server's circle, given its default box `home`.
+ * Text beside a circle grows away from it, so that the edge facing the circle stays in place.
+ */
 function getTextBox(rows: readonly CardRow[], home: LineBox): LineBox {
   const widths = rows.map(({ parts }) => getLineWidth(parts));
   const gaps = Math.max(0, rows.length - 1);

@@ -11,10 +11,14 @@ import {
   toSvgPath,
 } from './geometry.ts';
 
-/** How far a quorum's edge is from its members. */
+/** The distance between the outline around a quorum and the quorum's servers, in em. */
 export const QUORUM_MARGIN = 0.6;
 
-/** Extends the cards of each row down to the height of its tallest, so that the shape around a majority has no slanted edge. */
+/**
+ * Returns the server cards with their bottom edges aligned: each card is extended down to the
+ * height of the tallest card in its row. This keeps the outline around a majority from having a
+ * slanted edge.
+ */
 export function levelFeet(cards: readonly CenteredBox[]): readonly CenteredBox[] {
   return cards.map((card) => {
     const { core } = card;
@@ -30,8 +34,10 @@ export function getOutline(boxes: readonly CenteredBox[]): readonly Point[] {
 }
 
 /**
- * The SVG path of the shape around a majority: its members' convex hull, bent inwards around other
- * servers. Where that does not clear them, it is the members' boxes joined by lines.
+ * Returns the SVG path of the shape around a majority. This is the convex hull of its servers, bent
+ * inwards around any other servers. If bending cannot exclude the others, the shape is the members'
+ * boxes joined by lines.
+ * @param waist how far the shape narrows between its members, in em
  */
 export function getQuorumPath(
   members: readonly CenteredBox[],

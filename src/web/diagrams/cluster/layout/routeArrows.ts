@@ -17,21 +17,26 @@ import {
 import { getCore, getStraightRoute, listRoutes, type Route, type RouteRoom } from './routes.ts';
 
 /**
- * The sideways offsets of two arrows that share a link in a slide's triangle of servers, positive
- * outwards. The more important message gets the outer arrow, which is longer.
+ * The sideways offsets of two arrows that share a link, when a slide shows up to three servers.
+ * Positive is away from the diagram's centre. The more important message gets the outer arrow,
+ * which is longer.
  */
 export const TRIANGLE_SIDES = [0.5, -0.2] as const;
 /**
- * The offsets of a slanted link's two directions in the sandbox, positive outwards. They are fixed,
- * so that a reply pushes no arrow aside.
+ * The sideways offsets of the arrows in the two directions of a slanted link in the sandbox.
+ * Positive is away from the diagram's centre. Each direction has a fixed offset, so that a reply
+ * does not push the other arrow aside.
  */
 export const SANDBOX_SIDES = [0.3, -0.36] as const;
-/** The offsets of two arrows on a horizontal link, with the earlier message above the later. */
+/**
+ * The sideways offsets of two arrows on a horizontal link. They put the earlier message above the
+ * later one.
+ */
 const LEVEL_SIDES = { earlier: -0.55, later: 0.48 } as const;
 const DISC_SIDES = [0.3, -0.3] as const;
 const TWO_WAY_SIDES = [0.4, -0.4] as const;
 const MIN_LENGTH = 3;
-/** The distance below which two arrows' ends look like one. */
+/** The distance, in em, below which the ends of two arrows look like a single point. */
 const MIN_SEPARATION = 0.6;
 const COST = {
   hiddenHead: 1000,
@@ -46,7 +51,10 @@ const COST = {
 } as const;
 
 interface Routing {
-  /** The messages that are neither faint nor minor, oldest first in the sandbox. */
+  /**
+   * The prominent messages: those that are neither `isFaint` nor `isMinor`. In the sandbox, the
+   * oldest is first.
+   */
   readonly strong: readonly MessageModel[];
   /** Whether a partition has stopped this message. */
   isStopped(message: MessageModel): boolean;
@@ -109,7 +117,7 @@ function getLevelSide(
     ({ from, to }) => from !== to && ends.includes(from) && ends.includes(to),
   );
   const isBelow = latest ? latest === message : message.from < message.to;
-  // A side counts outwards, which in the picture's upper half is upwards.
+  // A positive side points away from the centre, which is upwards in the diagram's upper half.
   const downwards = getCore(sender).y > bounds.height / 2 ? 1 : -1;
   return downwards * (isBelow ? LEVEL_SIDES.later : LEVEL_SIDES.earlier);
 }
@@ -129,7 +137,10 @@ function findBestRoute(arrow: Arrow, drawing: Drawing): Path {
   return best.path;
 }
 
-/** What it costs to lay an arrow along this path, given everything else that is drawn. */
+/**
+ * Returns the penalty for drawing an arrow along `path`. It grows if the path leaves the diagram,
+ * is too short, passes behind a node or label, or meets another arrow.
+ */
 export function getObstacleCost(arrow: Arrow, path: Path, drawing: Drawing): number {
   const { bounds, nodes, labels, arrows } = drawing;
   const head = getHeadBox({ path, isBlocked: arrow.isBlocked });
@@ -146,10 +157,10 @@ export function getObstacleCost(arrow: Arrow, path: Path, drawing: Drawing): num
     if (centeredBoxesOverlap(head, label)) cost += COST.hiddenHead;
     else if (pathCrossesBox(path, label)) cost += getLabelCost(arrow.message);
   }
-  // Background traffic keeps to its route, however much of it there is.
+  // Background messages ignore other arrows, so they keep their routes however many there are.
   if (arrow.message.isMinor) return cost;
 
-  // Between discs, all routes of a link cross the same arrows.
+  // Between servers drawn as circles, all routes of a link cross the same arrows.
   const mayAvoidCrossing = !arrow.ends.every(({ isRound }) => isRound);
   let worstMeeting = 0;
   for (const other of arrows)
@@ -159,8 +170,9 @@ export function getObstacleCost(arrow: Arrow, path: Path, drawing: Drawing): num
 }
 
 /**
- * The cost of a message's arrow passing behind another's label. It is highest for a delivered
- * message, which has no dot to show that the label is not its own.
+ * Returns the penalty for this message's arrow passing behind another message's label. It is
+ * highest for a delivered message, because its arrow has no dot to show that the label is not its
+ * own.
  */
 function getLabelCost({ isMinor, state }: MessageModel): number {
   if (isMinor) return COST.crossing;

@@ -17,28 +17,43 @@ type Segment = readonly [Point, Point];
 
 export interface Route {
   readonly path: Path;
-  /** How much worse this route is than the preferred one, counted like a detour in em. */
+  /**
+   * The penalty for taking this route instead of the preferred one. A penalty of 1 is about as bad
+   * as a detour of 1 em.
+   */
   readonly cost: number;
 }
 
 export interface RouteRoom {
   readonly bounds: Size;
-  /** Whether the servers stand in a group for each role, instead of in a ring. */
+  /** Whether the servers are arranged in one group per role, instead of in a ring. */
   readonly hasRoleGroups: boolean;
 }
 
-/** The gap between a node and an arrow's end. It clears the outline of an emphasized card. */
+/**
+ * The gap between a server or client and the end of an arrow, in em. It keeps the arrow off the
+ * outline of a highlighted card.
+ */
 const ARROW_GAP = 0.3;
 const CORNER_MARGIN = 0.6;
-/** The offsets to try for a straight arrow, from -1 at one side of its nodes to 1 at the other. */
+/**
+ * The sideways offsets to try for a straight arrow. They range from -1, at one edge of the two
+ * nodes that it connects, to 1 at the opposite edge.
+ */
 const SIDES = [0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6, 0.8, -0.8];
 const SIDE_COST = 4;
-/** Where routes meet the facing edges of two cards, from their tops at -1 to their bottoms at 1. */
+/**
+ * The heights at which an arrow may meet the facing edges of two server cards, from -1 at a card's
+ * top to 1 at its bottom.
+ */
 const FACING_SIDES = [0, -0.7, 0.7];
 const MIN_FACING_GAP = 4;
 const FACING_COST = 8;
 const CURVE_COST = 10;
-/** The curves to try, cheapest first, each with the place of its apex along and beside the link. */
+/**
+ * The curved routes to try for an arrow, lowest penalty first. `along` is the position of the
+ * curve's apex as a fraction of the link's length, and `aside` is its distance from the link in em.
+ */
 const BENDS = cross(
   [0.5, 0.2, 0.8],
   [2, 3.5, 5, 6.5, 8, 10, 12, 15].flatMap((bend) => [bend, -bend]),
@@ -54,7 +69,11 @@ const LOOP_LENGTHS = [3, 4.5, 6.5, 9];
 const LOOP_DIRECTIONS = 12;
 const LOOP_RADIUS = 1;
 
-/** Where a line from a client aims at a card: straight across or down if it can, and else at `anchor`. */
+/**
+ * Returns the point on a server's card that a line from a client aims at. The point makes the line
+ * exactly horizontal or vertical if possible. Otherwise, or if `other` is not a client, it is
+ * `anchor`.
+ */
 function alignAnchor(anchor: Point, card: CenteredBox, other: CenteredBox, start: Point): Point {
   if (card.isRound || other.height > CLIENT.height) return anchor;
   const aligned = [
@@ -72,7 +91,10 @@ function join(from: CenteredBox, to: CenteredBox, [a, b]: Segment, gap: number):
 
 export const getCore = (box: CenteredBox): CenteredBox => box.core ?? box;
 
-/** The line that stands for the link between two nodes. */
+/**
+ * Returns the line segment that represents the network link between two servers or clients, from
+ * edge to edge.
+ */
 export const getLinkLine = (a: CenteredBox, b: CenteredBox): Segment =>
   join(a, b, [getCore(a), getCore(b)], 0);
 
@@ -88,7 +110,11 @@ function getOutwards(a: Point, b: Point, bounds: Size): Point {
   return { x: -dy * sign, y: dx * sign };
 }
 
-/** A straight path between two nodes. `side` shifts it, from -1 at their inner side to 1 at their outer side. */
+/**
+ * Returns a straight path for an arrow between two servers or clients.
+ * @param side the path's sideways offset, from -1 at the nodes' edge nearest to the diagram's
+ *   centre to 1 at their outer edge
+ */
 export function getStraightRoute(
   from: CenteredBox,
   to: CenteredBox,
@@ -104,7 +130,10 @@ export function getStraightRoute(
   return join(from, to, [getAnchor(getCore(from)), getAnchor(getCore(to))], ARROW_GAP);
 }
 
-/** Yields the possible paths between two nodes, cheapest first. Most searches end after a few. */
+/**
+ * Yields the possible routes for an arrow between two nodes, lowest penalty first. It is a
+ * generator because most searches need only the first few.
+ */
 export function* listRoutes(
   from: CenteredBox,
   to: CenteredBox,
@@ -133,8 +162,9 @@ export function* listRoutes(
 }
 
 /**
- * A vertical path between two cards, as near to the diagram's middle as they allow. In a narrow
- * ring, it passes between the other cards. Null if the cards are not above one another.
+ * Returns a vertical path between two server cards, as near to the diagram's centre as the cards
+ * allow. In a narrow ring, this path passes between the other cards. Null if one card is not above
+ * the other.
  */
 function getVerticalRoute(from: CenteredBox, to: CenteredBox, bounds: Size): Path | null {
   const reach = from.width / 2 - CORNER_MARGIN;
@@ -150,8 +180,8 @@ function getVerticalRoute(from: CenteredBox, to: CenteredBox, bounds: Size): Pat
 }
 
 /**
- * The straight paths between the facing edges of two cards in different columns. Other slanted
- * paths would cut their neighbours' corners.
+ * Returns straight paths between the facing edges of two server cards in different columns. Other
+ * slanted paths would cut across the corners of neighbouring cards.
  */
 function listFacingRoutes(from: CenteredBox, to: CenteredBox): readonly Path[] {
   const gap = Math.abs(to.x - from.x) - (from.width + to.width) / 2;
@@ -166,7 +196,9 @@ function listFacingRoutes(from: CenteredBox, to: CenteredBox): readonly Path[] {
   ]);
 }
 
-/** A quadratic curve through the apex. */
+/**
+ * Returns a quadratic curve from the edge of `from` to the edge of `to` that passes through `apex`.
+ */
 function getCurve(from: CenteredBox, to: CenteredBox, apex: Point): Path {
   const start = getEdgePoint(from, apex, ARROW_GAP);
   const end = getEdgePoint(to, apex, ARROW_GAP);
@@ -185,7 +217,10 @@ function* listLoops(node: CenteredBox): Generator<Route> {
     }
 }
 
-/** Half an ellipse that leaves the node and comes back. */
+/**
+ * Returns the path of a message that a node sends to itself: half an ellipse that leaves the node
+ * in `direction` and comes back.
+ */
 function getLoop(node: CenteredBox, direction: Point, length: number): Path {
   function getEnd(side: number): Point {
     const anchor = movePoint(node, { x: -direction.y, y: direction.x }, side * LOOP_RADIUS);

@@ -15,19 +15,28 @@ import { MAX_DISC_TEXT_HEIGHT, REQUEST_ROOM } from './placeTexts.ts';
 import { SANDBOX_SIDES } from './routeArrows.ts';
 import { getLinkLine, getStraightRoute } from './routes.ts';
 
-/** The most clients that can each stand near a server. With more clients, all stand in a row. */
+/**
+ * The maximum number of clients that are each placed next to a server. If there are more, all
+ * clients are placed in a row.
+ */
 const MAX_SEATS = 2;
 const GRID_STEP = 0.5;
 const CLEARANCE = 0.5;
 const ROUTE_CLEARANCE = 0.2;
-/** The gap that a client should keep from an arrow's path, for that arrow's label. */
+/**
+ * The gap that a client should keep from an arrow's path, in em, to leave space for that arrow's
+ * label.
+ */
 const PILL_CLEARANCE = 1;
 const WIRE_LENGTH = 5;
-/** The height below the first server that is needed for the line of a partition that cuts it off. */
+/**
+ * The height, in em, to keep free below the first server, for the line of a partition that cuts
+ * this server off.
+ */
 const LINE_ROOM = 2;
 /**
- * The costs by which a client's possible places are compared. A cost of 1 equals a link to its
- * server that is 1 em too long or too short.
+ * The penalties used to compare the possible positions of a client. A penalty of 1 is as bad as the
+ * link to the client's server being 1 em too long or too short.
  */
 const COST = {
   offAxis: 0.3,
@@ -35,14 +44,18 @@ const COST = {
   blockedWire: 6,
   nearRoute: 2,
   crowding: 3,
-  /** The cost of the first client standing below its server. The top corners have more room for a partition's line to bend around it. */
+  /**
+   * The penalty for placing the first client below its server. The top corners are preferred,
+   * because they leave more space for a partition's line to bend around the client.
+   */
   firstBelow: 4,
   nearStranger: 0.25,
 } as const;
 
 /**
- * Moves each client to a place near its server. If any client finds no place, none moves. `homes`
- * has the index of each client's server.
+ * Returns the layout with each client moved next to the server that it contacts first. If any
+ * client finds no free position, the layout is returned unchanged.
+ * @param homes for each client, the index of its server
  */
 export function seatClients(layout: NodeLayout, homes: readonly number[]): NodeLayout {
   if (homes.length === 0 || homes.length > MAX_SEATS) return layout;
@@ -72,7 +85,7 @@ export function seatClients(layout: NodeLayout, homes: readonly number[]): NodeL
   return { ...layout, clients };
 }
 
-/** The free places for a client of the server `home`, best first. */
+/** Returns the free positions for a client whose server has the box `home`, best first. */
 function listSeats(
   home: CenteredBox,
   { bounds, servers, lines = [] }: NodeLayout,
@@ -128,13 +141,14 @@ function listSeats(
   const xs = listSteps(home.x, MARGIN + width / 2, bounds.width);
   const ys = listSteps(home.y, MARGIN + height / 2, bounds.height);
   const seats = cross(xs, ys, (x, y) => ({ x, y, width, height }));
-  // Of two mirrored seats the left one wins, whatever the rounding errors.
+  // Round the costs, so that the left of two mirrored positions wins despite floating-point errors.
   return sort(seats.filter(isFree), (seat) => Math.round(100 * getCost(seat)));
 }
 
 /**
- * The grid coordinates on one axis at which a client may stand. They include `origin`, so that its
- * link can be exactly horizontal or vertical.
+ * Returns the grid coordinates along one axis at which a client may be placed. The grid passes
+ * through `origin`, the server's coordinate, so that the link to the server can be exactly
+ * horizontal or vertical.
  */
 const listSteps = (origin: number, margin: number, length: number): readonly number[] =>
   range(origin % GRID_STEP, length - margin, GRID_STEP).filter((step) => step >= margin);

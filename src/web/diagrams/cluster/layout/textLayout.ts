@@ -19,7 +19,10 @@ const DOT_WIDTH = 0.74;
 const NAME_WIDTH = 1.4;
 export const ICON_WIDTH = 1.1;
 const TIMEOUT = 'timeout';
-/** Extra room after the slot in a card's heading, so that "leads" is not read as being about it. */
+/**
+ * Extra width after the slot label in a server card's heading, in em. It keeps the next word, such
+ * as "leads", from being read as referring to the slot.
+ */
 const SLOT_GAP = 0.1;
 
 function getPartWidth({ text, kind }: TextPart): number {
@@ -58,7 +61,10 @@ export interface CardShape extends Size {
   readonly lines: number;
   /** How much padding the card has, from 0 for the tightest to 1 or more for a spacious one. */
   readonly padding: number;
-  /** Whether the card is cut to the height of its rows, which then line up with its neighbours'. */
+  /**
+   * Whether the card is shortened to the height of the rows that it uses. Its top edge stays in
+   * place, so that its rows line up with those of the neighbouring cards.
+   */
   readonly isTrimmed?: boolean;
 }
 
@@ -73,9 +79,12 @@ export const createCardShape = (width: number, lines: number, padding = 0): Card
   height: (lines + 1) * (LINE_HEIGHT + padding * LINE_PADDING) + 1.05,
 });
 
-/** The lines that every card keeps: one for a promise and one for a vote. */
+/**
+ * The number of lines that a server's card keeps when it is shortened: one for a promise and one
+ * for an accepted value.
+ */
 const CORE_LINES = 2;
-/** The height that a card's foot takes in addition to its line of text. */
+/** The height of a server card's footer in addition to its line of text, in em. */
 const FOOT_PADDING = 0.28;
 
 /**
@@ -106,15 +115,24 @@ export const getCardLines = (height: number): number =>
 export interface CardContent {
   readonly tags: readonly string[];
   readonly slotLabel: string | null;
-  /** Whether the slot stands beside the server's name, instead of at the heading's end. */
+  /**
+   * Whether the slot label is placed right after the server's name, instead of at the end of the
+   * card's heading.
+   */
   readonly isSlotFirst: boolean;
   readonly intent: TextLine | null;
   readonly hasCrown: boolean;
-  /** Whether the heading has room left for the server's icon. */
+  /** Whether the card's heading has space left for the server icon. */
   readonly hasIcon: boolean;
-  /** The word beside the timer's icon. Null without a timeout, or without room. */
+  /**
+   * The word "timeout" as shown beside the timer icon. Null if the server has not timed out, or if
+   * the word does not fit.
+   */
   readonly timerLabel: string | null;
-  /** The vote count to show in the heading, if the card has no line for it. */
+  /**
+   * The count of promises or votes to show in the card's heading, when there is no space for it as
+   * a row.
+   */
   readonly tally: CardRow | null;
   readonly rows: readonly CardRow[];
   readonly usedLines: number;
@@ -125,8 +143,8 @@ const withoutComma = (text: string): string => text.replace(/,$/, '');
 const isTally = ({ parts }: Pick<CardRow, 'parts'>): boolean => parts[0]?.kind === 'dots';
 
 /**
- * The number of lines that a row of a card wraps to. It is infinite if a part other than a value,
- * which can be truncated, is wider than the card.
+ * Returns the number of lines that a row of a server's card wraps to. Returns infinity if one of
+ * its parts is wider than the card, unless that part is a value, which can be truncated.
  */
 const countRowLines = (parts: TextLine, available: number): number =>
   parts.some((part) => part.kind !== 'value' && getPartWidth(part) > available)
@@ -141,7 +159,10 @@ function getShortForms(parts: TextLine): readonly TextLine[] {
   return [withoutBallot, data, value, data.slice(0, 1)].filter((one) => one.length > 0);
 }
 
-/** Chooses what fits on a card: the heading first, then the rows by priority. */
+/**
+ * Chooses the content that fits on a server's card. The heading gets space first, and then the rows
+ * in order of priority.
+ */
 export function fitCardContent(
   server: ServerModel,
   slotLabel: string | null,
@@ -150,7 +171,7 @@ export function fitCardContent(
   const available = card.width - CARD_PADDING;
   const isWide = card.width > 10;
   const hasCrown = server.isLeader && isWide;
-  // On a narrow card, a list of roles needs the room beside the name.
+  // On a narrow card, a list of roles needs the space beside the name.
   const isSlotFirst = isWide || server.tags.length < 2;
   const getHeadingWidths = (texts: readonly string[], slot: string | null = null) => [
     NAME_WIDTH,
@@ -161,7 +182,8 @@ export function fitCardContent(
   ];
   const countHeadingLines = (texts: readonly string[], slot: string | null = null) =>
     countLines(getHeadingWidths(texts, slot), available, PART_GAP);
-  // The heading leaves at least one line for a row, and takes none from a box.
+  // The heading leaves at least one line for a row. It does not wrap at all if the card has framed
+  // rows, such as a scout's.
   const maxLines = server.rows.some(({ box }) => box) ? 1 : card.lines;
   const fits = (texts: readonly string[]) => countHeadingLines(texts) <= maxLines;
   const tags = fits(server.tags) ? server.tags : server.tags.slice(0, 1).map(withoutComma);
@@ -213,7 +235,10 @@ export function fitCardContent(
   const fitsHeading = (...widths: number[]): boolean =>
     countLines([...heading, ...widths], available, PART_GAP) ===
     countLines(heading, available, PART_GAP);
-  /** Adds something to the heading, if that takes no further line. */
+  /**
+   * Reserves `width` in the card's heading if that does not make the heading wrap onto another
+   * line. Returns whether it did.
+   */
   function addToHeading(width: number): boolean {
     const fits = fitsHeading(width);
     if (fits) heading.push(width);
@@ -225,12 +250,13 @@ export function fitCardContent(
   if (slot !== null) addToHeading(SLOT_GAP);
   const leastIntent = wrappedIntent ? [] : intents.slice(-1).map(getLineWidth);
   const isTimerLast = tags.length === 0 && intents.length === 0;
-  // The word stands closer to its icon than other parts do, which leaves room for the comma.
+  // The word is closer to its icon than other parts are, which leaves space for the comma.
   const timeout = isTimerLast ? TIMEOUT : `${TIMEOUT},`;
   const hasTimerRoom = !omitted && fitsHeading(getTextWidth(TIMEOUT), ...leastIntent);
   const timerLabel =
     server.hasTimedOut && hasTimerRoom && addToHeading(getTextWidth(TIMEOUT)) ? timeout : null;
-  // Cards whose rows line up also keep their names in line, so the icon comes before optional words.
+  // Shortened cards line up their rows and their names, so the icon takes priority over optional
+  // words.
   const keepsIcon = (one: TextLine): boolean =>
     !card.isTrimmed || fitsHeading(getLineWidth(one), ICON_WIDTH);
   const intent = wrappedIntent ?? addFirstOf(intents.filter((one, i) => i > 0 || keepsIcon(one)));
@@ -255,14 +281,20 @@ export function fitCardContent(
 
 const getRequired = (parts: TextLine): TextLine => parts.filter(({ isOptional }) => !isOptional);
 
-/** The ways to write what a server is trying to do, longest first. The last is plain text. */
+/**
+ * Returns the ways to write what a proposer is trying to do, such as "adopts a=x", longest first.
+ * The last form is plain text, without a coloured value badge.
+ */
 function listIntentForms(intent: TextLine | undefined): readonly TextLine[] {
   if (!intent) return [];
   const required = getRequired(intent);
   return [intent, required, [{ text: toPlainText([required]) }]];
 }
 
-/** The fullest form of a row that fits on one line. */
+/**
+ * Returns a row of server text in the most detailed form that fits on one line of this width, or in
+ * its shortest form if none fits.
+ */
 export function fitRow(row: CardRow, width: number): CardRow {
   const required = getRequired(row.shortParts ?? row.parts);
   const forms = [

@@ -12,7 +12,10 @@ export type SentMessage = Pick<Envelope<ClusterMessage>, 'id' | 'from' | 'to' | 
 export interface DrawnMessage extends SentMessage {
   readonly state: MessageModel['state'];
   readonly isFaint?: boolean;
-  /** The run has moved on since it ended, so the cards show a later state than it met. */
+  /**
+   * Whether the run has moved on since this message was delivered or dropped. The servers' cards
+   * then show a later state than the message found, so its label says "earlier".
+   */
   readonly isEarlier?: boolean;
 }
 
@@ -23,12 +26,16 @@ export function getPendingMessages({ world }: Snapshot): readonly DrawnMessage[]
     .map((envelope) => ({ ...envelope, state: isHeld(world, envelope.id) ? 'held' : 'in-flight' }));
 }
 
-/** More arrows than this between two nodes could be neither told apart nor clicked. */
+/**
+ * The maximum number of arrows drawn in one direction between two nodes. More could be neither
+ * distinguished nor clicked.
+ */
 const MAX_MESSAGES_PER_LINK = 4;
 
 /**
- * The few messages that each direction of a link has room for, oldest first. The cited ones take
- * precedence, and then the oldest.
+ * Returns the messages to draw, oldest first, with at most `MAX_MESSAGES_PER_LINK` for each
+ * direction of a link. Messages that the caption refers to are kept first, and then the oldest.
+ * @param cited the ids of the messages that the caption refers to
  */
 export function selectDrawable(
   messages: readonly DrawnMessage[],
@@ -45,7 +52,10 @@ export const toEndedMessage = (message: TracedMessage): DrawnMessage => ({
   state: message.fate === 'received' ? 'delivered' : 'dropped',
 });
 
-/** The message that an event dropped, and those that it sent but that will never arrive. */
+/**
+ * Returns the messages lost at one event: the message that the event dropped, if any, and the
+ * messages that it sent but that will never arrive.
+ */
 export function getDroppedMessages(
   messages: readonly TracedMessage[],
   eventAt: EventLookup,

@@ -16,15 +16,21 @@ import { getShownValue, strong, type TextContext } from './serverModels.ts';
 export interface QuorumOptions {
   readonly snapshot: Snapshot;
   readonly slot: number;
-  /** Absent in the sandbox. */
+  /** The options of the lesson slide that is being shown. Absent in the sandbox. */
   readonly slide?: SlideOptions;
   readonly preferences: Pick<Preferences, 'words' | 'observer'>;
   readonly quorums?: readonly (readonly Address[])[];
-  /** Saying what a majority did could give the answer away. */
+  /**
+   * Whether the slide is asking the user a question. A majority's label then does not say what the
+   * majority did, because that could give the answer away.
+   */
   readonly isQuestionOpen?: boolean;
 }
 
-/** The outlined quorums, the chosen values that none of them names, and the votes behind both. */
+/**
+ * Returns what the cluster diagram shows about majorities in one slot: the quorums to outline, the
+ * chosen values that no quorum's label already names, and the votes on which both are based.
+ */
 export function getQuorumMarks(
   { snapshot, slot, slide, preferences, quorums: pointed = [], isQuestionOpen }: QuorumOptions,
   views: readonly ServerView[],
@@ -57,11 +63,12 @@ export function getQuorumMarks(
         label: haveOnlyPromised(members, ballots) ? describe(terms.promised) : plain,
       };
     }
-    // A later majority for the same value matters for its promises, which passed that value on.
+    // If a later majority accepted the same value, describe its promises, which passed that value
+    // on.
     const repeatsValue = votes.some(
       ({ value, ballot }) => value === vote.value && compareBallots(ballot, vote.ballot) < 0,
     );
-    // A card that has decided shows no vote any more, but still its promise.
+    // The card of a server that has decided no longer shows its vote, but still shows its promise.
     const showOnlyPromises = members.every(
       ({ promised, decided }) => decided !== null && isSameBallot(promised, vote.ballot),
     );
@@ -103,7 +110,10 @@ export function getQuorumMarks(
   };
 }
 
-/** Whether all hold one promise, and none but its proposer has gone on to vote in that ballot. */
+/**
+ * Whether all these servers have promised the same ballot, and none of them except the ballot's
+ * proposer has voted in it yet.
+ */
 function haveOnlyPromised(
   members: readonly ServerView[],
   ballots: readonly BallotVotes[],

@@ -14,7 +14,10 @@ export interface RoleGroup extends ServerGroup {
 const MAX_GROUPS = 3;
 const MAX_GROUP_SIZE = 5;
 
-/** A leader has room for a scout that has ended, and for a commander. */
+/**
+ * The number of text lines that a server's card needs for each role. A leader needs space for two
+ * frames: a scout that has ended, and a commander.
+ */
 const LINES: Readonly<Record<ServerRole, number>> = {
   replica: 1,
   leader: 4 + 2 * BOX_LINES,
@@ -24,8 +27,9 @@ const LINES: Readonly<Record<ServerRole, number>> = {
 const groupsByCluster = new WeakMap<Scenario['cluster'], readonly RoleGroup[]>();
 
 /**
- * Groups the servers by the roles that they start with, in the order of a request. Spares stand with
- * the acceptors. Empty if a server has every role, or if the roles are too mixed to form columns.
+ * Groups the servers by the roles that they start with, in the order in which a request reaches
+ * those roles. Spare servers, which have no role, join the acceptors. Returns no groups if a server
+ * has every role, or if the roles are too mixed to form columns.
  */
 export function getRoleGroups({ cluster }: Scenario): readonly RoleGroup[] {
   const groups = groupsByCluster.get(cluster) ?? groupByRoles(cluster);

@@ -33,15 +33,21 @@ import {
   toEndedMessage,
 } from './messageModels.ts';
 
-/** All that the picture takes from the session. Its fields keep their identity while they do not change. */
+/**
+ * Everything that the sandbox's cluster diagram reads from the session. Each field keeps its object
+ * identity until it changes, so sources can be compared shallowly.
+ */
 export interface ClusterSource
   extends Pick<SessionState, 'scenario' | 'snapshot' | 'eventIndex' | 'trace' | 'preferences'> {
   readonly records: CurrentBranchReader;
   readonly evidence: CaptionEvidence;
   readonly slot: number;
-  /** The user's selection, and not the caption, has chosen the slot. */
+  /** Whether `slot` comes from the user's selection instead of from the caption. */
   readonly isSelected: boolean;
-  /** Messages that no longer matter recede, as in the sandbox without Details. */
+  /**
+   * Whether to de-emphasize messages that no longer matter, as the sandbox does while the *Details*
+   * panel is closed.
+   */
   readonly isBrief: boolean;
   readonly isStill: boolean;
   readonly isAftermath: boolean;
@@ -60,7 +66,8 @@ export function getClusterSource(state: SessionState, isBrief: boolean): Cluster
     preferences,
     records,
     evidence,
-    // Unlike the machines, cards can still show a slot that all servers have forgotten.
+    // Unlike the state machine view, the cards can still show a slot that all servers have
+    // forgotten.
     slot: (isSelected ? null : evidence.slot) ?? state.getCurrentSlot(),
     isSelected,
     isBrief,
@@ -83,7 +90,7 @@ export function buildSandboxCluster(source: ClusterSource): ClusterModel {
     slot,
     preferences: { words, observer: observer && isTopic },
     messages,
-    // What a message does for Min is to carry a Done.
+    // If the caption is about Min, a message matters for the Done value that it carries.
     citations: evidence.citations.map((one) =>
       evidence.state === 'min' ? { ...one, fact: one.fact ?? 'done' } : one,
     ),
@@ -100,7 +107,10 @@ export function buildSandboxCluster(source: ClusterSource): ClusterModel {
   };
 }
 
-/** A sender does not know who has crashed, so that copy is as strong as the rest of its broadcast. */
+/**
+ * Makes an in-flight message to a crashed server as prominent as the other messages of its
+ * broadcast. The sender does not know who has crashed, so all the copies should look alike.
+ */
 function completeBroadcasts(
   messages: readonly MessageModel[],
   { world }: Snapshot,
@@ -116,7 +126,10 @@ function completeBroadcasts(
   });
 }
 
-/** All that have voted for the latest choice by now, who may be more than the majority that made it. */
+/**
+ * Returns all acceptors that have voted so far in the latest ballot that chose a value for the
+ * slot. There may be more of them than the majority that chose it. Undefined if nothing is chosen.
+ */
 function findVotersOfChoice({ facts }: Snapshot, slot: number): readonly Address[] | undefined {
   const { chosen, ballots } = getSlotFacts(facts, slot);
   const choice = chosen.at(-1);
@@ -127,7 +140,11 @@ function findVotersOfChoice({ facts }: Snapshot, slot: number): readonly Address
   return (votes ?? choice).acceptors;
 }
 
-/** Heartbeats and the acknowledgements of decisions. */
+/**
+ * Whether a message is background traffic, which is drawn as a thin arrow. That applies to
+ * heartbeats unless the user shows them in full, and to acknowledgements of decisions if `isBrief`
+ * is set.
+ */
 function isBackground({ message }: DrawnMessage, { preferences, isBrief }: ClusterSource): boolean {
   if (isHeartbeat(message)) return preferences.heartbeats !== 'full';
   return isBrief && getMessageCategory(message) === 'ack';
@@ -166,7 +183,8 @@ function selectMessages(source: ClusterSource): SelectedMessages {
   const strong = source.isScripted ? null : explainRun(source).messages;
   const isStraggler = ({ id, state, message }: DrawnMessage): boolean =>
     strong?.has(id) === false && state === 'in-flight' && !isHeartbeat(message);
-  // A client that asks all servers would cross the whole picture while they are already at work.
+  // While the servers are already busy, a client's requests to all of them would only clutter the
+  // diagram, so they are faint.
   const isBusy =
     source.isBrief &&
     major.some((one) => isPaxosMessage(one.message) && !isBackground(one, source));
@@ -174,7 +192,7 @@ function selectMessages(source: ClusterSource): SelectedMessages {
     isBusy &&
     state === 'in-flight' &&
     snapshot.world.clerks.some((clerk) => clerk.address === from && clerk.state?.context.asksAll);
-  // A message that ends keeps its place in the order, so that the others do not move.
+  // A delivered or dropped message keeps its place in the order, so that the others do not move.
   const messages = [...current, ...losses]
     .sort((a, b) => a.id - b.id)
     .map((one) => ({
@@ -186,12 +204,16 @@ function selectMessages(source: ClusterSource): SelectedMessages {
   return { messages, omittedCount: inFlight.length - drawable.length };
 }
 
-/** How many messages a search looks at, so that the work does not grow with the run. */
+/**
+ * The maximum number of messages that a search through the run's trace examines, so that its cost
+ * does not grow with the length of the run.
+ */
 const MAX_RECENT_MESSAGES = 60;
 
 /**
- * The lost messages that explain why a running server does not know the slot's value. Each is the
- * last that its link has carried about that slot. A cut link has its own mark.
+ * Returns the lost messages that explain why a running server has not learned the slot's value. A
+ * message counts only if it is the last one about that slot on its link. Messages stopped by a cut
+ * link are left out, because the link is already drawn as cut.
  */
 function listOpenLosses({
   trace,
@@ -216,7 +238,11 @@ function listOpenLosses({
     .map(toEndedMessage);
 }
 
-/** A cited message stays after it has landed. Of those that one citation has on one link, the last stands for all. */
+/**
+ * Returns the messages that the caption refers to and that are no longer in flight, so that they
+ * stay in the diagram. If one citation has several messages on the same link, only the last is
+ * returned.
+ */
 function listEndedCitations({
   evidence,
   trace,
@@ -229,7 +255,8 @@ function listEndedCitations({
         (one) =>
           one.sentEventIndex <= eventIndex && getMessageFateAt(one, eventIndex) !== 'underWay',
       );
-    // The messages of one citation are marked together, so that they can still share a pill.
+    // The messages of one citation are all marked as earlier or none is, so that they can still
+    // share a label.
     const isEarlier = ended.every((one) => hasRunMovedOn(one, trace.messages, eventIndex));
     return groups(ended, ({ from, to }) => `${from} ${to}`)
       .flatMap(([, all]) => all.slice(-1))
@@ -238,7 +265,10 @@ function listEndedCitations({
   return groups(shown, ({ id }) => id).flatMap(([, all]) => all.slice(0, 1));
 }
 
-/** Whether another message has been both sent and delivered since this one ended. */
+/**
+ * Whether another message has been both sent and delivered since this message was delivered or
+ * dropped.
+ */
 function hasRunMovedOn(
   { endEventIndex, sentEventIndex }: TracedMessage,
   messages: readonly TracedMessage[],
@@ -251,7 +281,11 @@ function hasRunMovedOn(
     .some((one) => one.from !== one.to && getMessageFateAt(one, eventIndex) === 'received');
 }
 
-/** The messages that such a script leaves undelivered played no part, unless its last slide points at one. */
+/**
+ * Whether the run is on its script's last slide and has a violation. Any messages still undelivered
+ * then played no part in the violation, so they can be faint. Returns false if that slide
+ * highlights a message.
+ */
 const hasScriptEndedInViolation = ({ snapshot, lesson }: SessionState): boolean =>
   snapshot.violations.length > 0 &&
   lesson.isAtSlideStart &&
@@ -267,7 +301,11 @@ function isCaughtUp(snapshot: Snapshot): boolean {
   return new Set(running.map(({ address }) => getLogProgress(snapshot, address).applied)).size <= 1;
 }
 
-/** Whether the slot holds an answered request while another waits. Announcing it would make that one look chosen. */
+/**
+ * Whether a client is waiting for a request, but the slot has no chosen value other than requests
+ * that were already answered. The diagram then does not announce the slot's chosen value, because
+ * the waiting request would seem to have been chosen.
+ */
 function isEarlierRequest({ facts, world }: Snapshot, slot: number): boolean {
   const waiting = world.clerks.flatMap(({ state }) => state?.context.operation ?? []);
   return (

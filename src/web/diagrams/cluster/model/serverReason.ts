@@ -5,7 +5,10 @@ import { formatList } from '#protocols/shared/ruleText';
 import type { ServerView } from '#protocols/shared/viewModels';
 import { formatAddress } from '#simulator/address';
 
-/** What a server's card shows, in one sentence. A small card leaves some of it out. */
+/**
+ * Returns one sentence that describes a server's state in a slot, for its tooltip. The sentence
+ * includes facts that a small card leaves out.
+ */
 export function explainServer(view: ServerView, labels: ProtocolLabels): string {
   const name = formatAddress(view.address);
   if (view.gone === 'lost') return `${name} has lost its disk, and all that it held.`;

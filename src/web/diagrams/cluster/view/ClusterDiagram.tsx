@@ -33,13 +33,22 @@ interface ClusterDiagramProps {
   readonly density: Density;
   readonly highlight?: ClusterHighlight | null;
   readonly motion?: MessageMotion;
-  /** If given, servers and messages are buttons with these props. */
+  /**
+   * Returns the button props for a server or message. If this is given, servers and messages are
+   * rendered as buttons.
+   */
   getButtonProps?(target: ClusterTarget): ButtonHTMLAttributes<HTMLElement>;
-  /** One sentence on what happened to a message or what a server holds, and why. */
+  /**
+   * Returns the tooltip for a server or message: one sentence on what the server holds or what
+   * happened to the message, and why.
+   */
   readonly getReason?: ((target: ClusterTarget) => string | null) | undefined;
-  /** Controls that are laid over a server or message. */
+  /** Renders the controls that are overlaid on a server or message. */
   renderControls?(target: ClusterTarget): ReactNode;
-  /** It stands in a free corner. Without one, its class places it. */
+  /**
+   * A button to show in a free corner of the diagram. If no corner is free, its CSS class
+   * determines its position.
+   */
   readonly cornerButton?: CornerButton | undefined;
 }
 
@@ -51,15 +60,24 @@ interface CornerButton {
 
 /** The width of `.cluster-ruler` in em. */
 const RULER_WIDTH = 10;
-/** Among more servers, only the cited arrows are thick. */
+/**
+ * The number of servers above which the diagram counts as crowded. Only the arrows that the caption
+ * refers to are then thick.
+ */
 const MAX_SPARSE_SERVERS = 5;
-/** Used while the diagram has no size, such as in a hidden tab. */
+/**
+ * The diagram size, in em, to lay out for while the element has no measured size, such as in a
+ * hidden tab.
+ */
 const DEFAULT_SIZE = { width: 44, height: 28 };
 
 const listHomes = ({ clients }: ClusterModel): readonly number[] =>
   clients.map(({ home = 0 }) => home);
 
-/** Servers, clients and the messages between them. Fills its positioned parent. */
+/**
+ * Draws the servers, the clients and the messages between them. The diagram fills its positioned
+ * parent.
+ */
 export function ClusterDiagram(props: ClusterDiagramProps) {
   const { model, density, highlight, motion, getButtonProps, renderControls, cornerButton } = props;
   const [root, size] = useElementSize<HTMLDivElement>();

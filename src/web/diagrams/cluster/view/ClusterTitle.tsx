@@ -9,14 +9,17 @@ import { Line } from './Line.tsx';
 
 interface ClusterTitleProps {
   readonly model: ClusterModel;
-  /** In em. */
+  /** The width available for the title, in em. */
   readonly width: number;
 }
 
-/** At each end of the title, and between its parts. */
+/** The space at each end of the title and between its parts, in em. */
 const GAP = 0.9;
 
-/** The slot that the servers show, what is chosen in it, and what has gone wrong, as far as these fit. */
+/**
+ * The title above the cluster diagram. It names the slot whose state the servers show, the value
+ * chosen in that slot, and any violation, as far as these fit.
+ */
 export function ClusterTitle({
   model: { slotLabel, chosen, violation },
   width,
@@ -30,7 +33,7 @@ export function ClusterTitle({
   }
   const hasDetail = violation !== null && takeRoom(getLineWidth([{ text: violation.detail }]));
   if (verdict && !hasDetail) room -= getTextWidth(verdict) + GAP;
-  // Naming only one of two chosen values would hide the harm.
+  // Show all chosen values or none, because naming only one of two would hide the violation.
   const hasChosen = takeRoom(getLineWidth(chosen.flatMap(({ label }) => label)) + GAP);
   const lines = chosen.map(({ label, remark }) =>
     remark && chosen.length === 1 && takeRoom(getTextWidth(remark) - GAP)

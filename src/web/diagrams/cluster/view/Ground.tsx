@@ -5,14 +5,20 @@ import { getLook } from './Line.tsx';
 
 interface GroundProps {
   readonly scene: Scene;
-  /** A link has a wide target, for its menu. */
+  /** Whether each link gets a wide invisible hit area, for opening its context menu. */
   readonly hasTargets: boolean;
 }
 
-/** The tints come last and are translucent, so that they show where quorums overlap. */
+/**
+ * The layers of the shapes around quorums, in drawing order. The translucent tints of all quorums
+ * come last, so that they show where quorums overlap.
+ */
 const QUORUM_LAYERS = [['edge', 'fill'], ['tint']];
 
-/** What lies behind the messages: a partition, the majorities and the links. */
+/**
+ * Draws the background of the cluster diagram, behind the messages: any partition, the shapes
+ * around majorities, and the links.
+ */
 export function Ground({
   scene: { partition, quorums, links, clientLinks },
   hasTargets,

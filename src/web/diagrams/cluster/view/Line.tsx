@@ -18,7 +18,10 @@ export const getBoxStyle = ({ x, y, width, height }: CenteredBox): CSSProperties
 export const getLook = (styleIndex: number | null | undefined): number | 'none' | undefined =>
   styleIndex === null ? 'none' : styleIndex;
 
-/** The look of the first value among these parts, if there is one. */
+/**
+ * Returns the `data-look` attribute (the colour style) of the first value among these text parts,
+ * or undefined if there is no value.
+ */
 export function getValueLook(parts: TextLine): ReturnType<typeof getLook> {
   const value = parts.find(({ kind }) => kind === 'value');
   return value && getLook(value.styleIndex ?? null);
@@ -29,7 +32,10 @@ interface LineProps {
   readonly tone?: string | undefined;
 }
 
-/** A line of words, ballots, values and dots. */
+/**
+ * Renders one line of text in the cluster diagram, made of words, ballots, value badges and
+ * vote-count dots.
+ */
 export const Line = memoByValue(function Line({ parts, tone }: LineProps) {
   return (
     <span

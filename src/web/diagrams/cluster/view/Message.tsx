@@ -11,15 +11,21 @@ import './message.css';
 interface MessageProps {
   readonly placed: PlacedMessage;
   readonly isHighlighted: boolean;
-  /** A dot travels along the arrow, even if a pill stands on it. */
+  /** Whether a dot moves along the arrow even if the message's label is on the arrow. */
   readonly hasDot: boolean;
-  /** Makes the label a button, and the arrow clickable. */
+  /**
+   * If given, the message's label is rendered as a button with these props, and its arrow is
+   * clickable too.
+   */
   readonly buttonProps: ButtonHTMLAttributes<HTMLElement> | undefined;
-  /** What pointing at it says. */
+  /** The tooltip text, which says what happened to the message and why. */
   readonly reason: string | undefined;
 }
 
-/** A message that names one value has that value's colour. The stylesheet keeps phase 1 grey. */
+/**
+ * Returns the `data-look` attribute (the colour style) for a message that names or votes for
+ * exactly one value. The stylesheet keeps phase 1 messages grey regardless.
+ */
 function getValueLook({ lines, votedStyleIndex }: MessageModel): number | 'none' | undefined {
   if (votedStyleIndex !== undefined) return votedStyleIndex ?? 'none';
   const [value, ...others] = lines.flat().filter(({ kind }) => kind === 'value');
@@ -89,12 +95,15 @@ export function MessageArrow({ placed, isHighlighted, hasDot, buttonProps, reaso
 }
 
 interface MessageLabelProps extends MessageProps {
-  /** Shows every line, whatever that covers. */
+  /** Whether to show every line of the label, even if that covers other elements. */
   readonly isOpen: boolean;
   readonly children: ReactNode;
 }
 
-/** Without room, or if it would repeat a neighbour, the label shows only on hover or focus. */
+/**
+ * Renders a message's label. If the label had no space or would repeat a nearby label, it appears
+ * only on hover or focus.
+ */
 export function MessageLabel(props: MessageLabelProps) {
   const { placed, isHighlighted, isOpen, buttonProps, children } = props;
   const { message, label, lines, visibleLines } = placed;

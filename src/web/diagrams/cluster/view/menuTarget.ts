@@ -7,7 +7,10 @@ import type { ClusterTarget } from '../types.ts';
 export type ClusterMenuTarget =
   ClusterTarget | { readonly kind: 'link'; readonly ends: readonly [number, number] };
 
-/** The `data-menu` of what an event happened on, or an empty string. */
+/**
+ * Returns the `data-menu` attribute of an event's target or of its nearest ancestor that has one.
+ * Returns an empty string if there is none.
+ */
 export function findMenuKey(element: EventTarget | null): string {
   const owner = element instanceof Element ? element.closest('[data-menu]') : null;
   return owner?.getAttribute('data-menu') ?? '';

@@ -14,43 +14,64 @@ import {
 import type { PlacedMessage } from '../layout/placeMessages.ts';
 import type { MessageMotion } from '../types.ts';
 
-/** The share of its way, at either end, over which a pill fades. */
+/**
+ * The fraction of a moving label's travel, at either end of its arrow, over which the label fades
+ * in or out.
+ */
 const FADE = 0.3;
 const TRAVEL_STEP = 0.02;
 export const DOT_RADIUS = 0.58;
-/** A dot that is closer than this to its pill looks like a lump on it. */
+/**
+ * The minimum gap between a message's dot and its label, in em. A closer dot would look like a bump
+ * on the label.
+ */
 const MIN_DOT_GAP = 0.6;
 
-/** Otherwise a dot or a cross shows where the message is. */
+/**
+ * Whether a message has a visible label that covers its arrow. If not, a dot or a cross has to show
+ * where the message is.
+ */
 export const isPillOnLine = ({ visibleLines, label, path, rest }: PlacedMessage): boolean =>
   visibleLines > 0 && containsPoint(label, getPointOnPath(path, rest));
 
-/** The SVG path of an arrow up to `t`. It ends inside the arrowhead, which it would otherwise blunt. */
+/**
+ * Returns the SVG path of an arrow's line up to fraction `t` of its length. The line ends inside
+ * the arrowhead at the latest, because it would otherwise blunt the tip.
+ */
 export function getShaft({ path, isBlocked }: PlacedMessage, t: number): string {
   const end = isBlocked ? 1 : Math.max(0, 1 - (0.7 * ARROWHEAD_LENGTH) / getPathLength(path));
   return toSvgPath(getPathUpTo(path, Math.min(t, end)));
 }
 
-/** A dot stops short of the arrowhead, which a paused picture needs. */
+/**
+ * Returns the position of a message's dot at fraction `t` of its arrow. The dot stops short of the
+ * arrowhead, so that a paused diagram still shows the arrow's direction.
+ */
 function getDotPoint({ path, isBlocked }: PlacedMessage, t: number): Point {
   const end = isBlocked ? 1 : 1 - (ARROWHEAD_LENGTH + DOT_RADIUS) / getPathLength(path);
   return getPointOnPath(path, Math.min(t, end));
 }
 
-/** Places a dot or a cross. */
+/** Returns the SVG `transform` that puts a message's dot or cross at fraction `t` of its arrow. */
 export function getTranslation(placed: PlacedMessage, t: number): string {
   const { x, y } = getDotPoint(placed, t);
   return `translate(${x.toFixed(2)} ${y.toFixed(2)})`;
 }
 
-/** The pill's box when it has moved along its arrow to `t`. */
+/**
+ * Returns the box of a message's label after the label has moved along its arrow to fraction `t`.
+ */
 function getPillAt({ path, label, rest }: PlacedMessage, t: number): CenteredBox {
   const from = getPointOnPath(path, rest);
   const to = getPointOnPath(path, t);
   return { ...label, x: label.x + to.x - from.x, y: label.y + to.y - from.y };
 }
 
-/** How far along its arrow, towards the end 0 or 1, a pill gets before it touches a card or its arrowhead. */
+/**
+ * Returns how far a message's label can move along its arrow before it touches the sender, the
+ * receiver or the arrowhead, as a fraction of the arrow's length.
+ * @param end the direction of movement: 0 towards the sender, or 1 towards the receiver
+ */
 function getTravelLimit(placed: PlacedMessage, end: number): number {
   const step = (end === 1 ? 1 : -1) * TRAVEL_STEP;
   const obstacles = [...placed.ends, getHeadBox(placed)];
@@ -61,7 +82,11 @@ function getTravelLimit(placed: PlacedMessage, end: number): number {
   return limit;
 }
 
-/** Returns how far the solid line reaches, which runs on to the arrow's end while the pill fades. */
+/**
+ * Moves and fades a message's label to show the progress `to`, from 0 to 1. Returns the fraction of
+ * the arrow to draw as a solid line. That line continues to the arrow's end while the label fades
+ * out.
+ */
 function movePill({ style }: HTMLElement, placed: PlacedMessage, to: number): number {
   const { label, rest } = placed;
   if (to === rest) {
@@ -81,7 +106,10 @@ function movePill({ style }: HTMLElement, placed: PlacedMessage, to: number): nu
 const isDotAtPill = (placed: PlacedMessage, t: number): boolean =>
   containsPoint(placed.label, getDotPoint(placed, t), DOT_RADIUS + MIN_DOT_GAP);
 
-/** Returns a function that draws the message where the motion has it now. */
+/**
+ * Returns a function to call on each animation frame. It updates the message's line, dot and label
+ * in the DOM to the position that `motion` currently reports.
+ */
 export function createMover(
   diagram: Element,
   placed: PlacedMessage,
@@ -100,7 +128,8 @@ export function createMover(
     if (progress === drawn) return;
     drawn = progress;
     const reach = pill ? movePill(pill, placed, progress) : progress;
-    // In a still picture, and while the dot passes it, the pill alone stands for the message.
+    // Hide the dot if nothing is moving, or while it passes the label. The label alone then
+    // represents the message.
     const isMerged =
       motion.moves === 'dot' &&
       isPillOnLine(placed) &&

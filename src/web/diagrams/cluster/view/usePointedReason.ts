@@ -4,13 +4,20 @@ import type { ClusterTarget } from '../types.ts';
 import { findMenuKey, parseMenuKey } from './menuTarget.ts';
 
 interface PointedReason {
-  /** For the diagram's root. */
+  /** The event handlers to put on the diagram's root element. */
   readonly handlers: DOMAttributes<HTMLElement>;
-  /** @param key the `data-menu` of a server or message */
+  /**
+   * Returns the tooltip text of a server or message if it is the one last hovered or focused, and
+   * otherwise undefined.
+   * @param key the `data-menu` attribute of the server or message
+   */
   getReason(key: string): string | undefined;
 }
 
-/** Finding a reason replays an event, so only the server or message that was last pointed at has one. */
+/**
+ * Computes the explanatory tooltip for the server or message that was last hovered or focused. Only
+ * that one gets a tooltip text, because computing the text replays an event.
+ */
 export function usePointedReason(
   findReason: ((target: ClusterTarget) => string | null) | undefined,
 ): PointedReason {

@@ -1,12 +1,17 @@
 import { countLines, getTextWidth } from '../../textWidth.ts';
 import type { LogNote } from '../types.ts';
 
-/** The factor that corrects the estimated width of a note, whose type is lighter. */
+/**
+ * The factor that corrects the estimated width of a note, which is set in a lighter font weight.
+ */
 const NOTE_SHARE = 0.97;
 
 const getWidth = (text: string): number => NOTE_SHARE * getTextWidth(text);
 
-/** The fullest wording of each note that fits below the earlier ones. The list ends before the first note without room. */
+/**
+ * Returns the texts of the log's notes that fit into `lineCount` lines, using a note's short
+ * wording if its full one does not fit. The list stops at the first note that does not fit at all.
+ */
 export function fitNotes(
   notes: readonly LogNote[],
   width: number,
@@ -27,7 +32,10 @@ export function fitNotes(
 
 export interface FittedNotes {
   readonly texts: readonly string[];
-  /** Set if the notes are wider than the log, and so reach beside or over the timeline's legend. */
+  /**
+   * Set if the notes are wider than the log and extend under the timeline. It says whether they
+   * still fit beside the timeline's legend ("key"), or cover it.
+   */
   readonly reach?: 'beside key' | 'over key' | undefined;
 }
 
@@ -36,8 +44,9 @@ const NOTE_GAP = 0.8;
 const CHIP_WIDTH = 3.5;
 
 /**
- * Fits the log's notes on the line under the panels, which they share with the timeline's legend.
- * The first `neededCount` are shown even if, once shortened, they cover the legend.
+ * Chooses the wording of the log's notes for the line under the panels, which they share with the
+ * timeline's legend. The first `neededCount` notes are always shown, even if their short wordings
+ * cover the legend.
  */
 export function fitNotesOnLine(
   notes: readonly LogNote[],

@@ -5,7 +5,10 @@ import { layoutLogGrid } from './layout.ts';
 /** How much narrower a slide's log is than the box around it, in em. */
 const FRAME_WIDTH = 0.5;
 
-/** The height at which a slide's log of this width has room for every server and note. */
+/**
+ * Returns the minimum height, in em, at which a slide's log of this width has space for every
+ * server and note.
+ */
 export function getMinLogHeight(
   model: LogGridModel,
   width: number,

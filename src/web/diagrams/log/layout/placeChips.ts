@@ -7,37 +7,60 @@ import type { LogGridModel, LogOutline, Span, Stretch } from '../types.ts';
 import type { LabelSource } from './placeLabels.ts';
 import { countColumns, type Track } from './selectColumns.ts';
 
-/** A place in a strip, as shares of the strip's width. */
+/**
+ * A horizontal range within a strip (a log column that compresses several slots), as fractions of
+ * the strip's width.
+ */
 export interface Place {
   readonly left: number;
   readonly width: number;
 }
 
-/** One slot's chip or, in a band, neighbouring slots in one state. */
+/**
+ * A chip: the small coloured marker of one slot in a compressed column of the log. If the slots are
+ * too narrow for individual chips, it covers several adjacent slots in the same state.
+ */
 export interface PlacedChip extends Place, Span {
   readonly kind: Stretch['kind'] | 'waiting' | 'no-op';
   /** The colour of the slot's value, if the chip shows one. */
   readonly look?: number | 'none' | undefined;
 }
 
-/** One server's slots in a strip. */
+/**
+ * One server's slots in a strip, which is a log column that compresses several slots into small
+ * markers ("chips").
+ */
 export interface PlacedStrip {
-  /** Whether the slots are too narrow for chips of their own, and so are drawn as one band. */
+  /**
+   * Whether the slots are too narrow to be drawn individually, and so are drawn as one continuous
+   * bar.
+   */
   readonly isBand: boolean;
   readonly chips: readonly PlacedChip[];
-  /** Where a band is divided, as shares of its width. */
+  /**
+   * The positions of the dividing lines at round slot numbers, as fractions of the strip's width.
+   * Empty unless `isBand` is set.
+   */
   readonly dividers: readonly number[];
   readonly accessibleName: string;
 }
 
-/** The least width of a chip with its gap, in em. So many chips must be wider, or they look like a barcode. */
+/**
+ * The minimum width of a slot's chip (its marker in a compressed column) plus its gap, in em. From
+ * `MANY_CHIPS` chips on, each must be wider, or they would look like a barcode.
+ */
 const LEAST_PITCH = { few: 0.36, many: 0.6 };
 const MANY_CHIPS = 40;
-/** Marks that lie closer together, in em, cannot be told apart. */
+/**
+ * The smallest distance, in em, at which two markers in a compressed column can be distinguished.
+ */
 const RESOLUTION = 0.2;
-/** The least distance between two dividers of a band, in em. */
+/**
+ * The minimum distance, in em, between two dividing lines in the continuous bar that represents
+ * many slots.
+ */
 const DIVIDER_DISTANCE = 0.9;
-/** The least room between two numbers above a strip, in em. */
+/** The minimum gap between two slot numbers above a compressed column, in em. */
 const TICK_GAP = 1.4;
 
 const getPitch = ({ layout }: LabelSource, track: Track): number =>
@@ -48,29 +71,38 @@ export const placeInStrip = (track: Track, span: Span): Place => ({
   width: countColumns(span) / countColumns(track),
 });
 
-/** The column at a share of a strip's width. */
+/**
+ * Returns the index of the log column at a horizontal position within a strip (several slots
+ * compressed into one column).
+ * @param share the position, as a fraction of the strip's width
+ */
 export function findColumnInStrip(source: LabelSource, track: Track, share: number): number {
   const offset = clamp(Math.floor(share * countColumns(track)), 0, countColumns(track) - 1);
-  // Fewer slots than fill a gap could not stay a strip once their neighbour is opened.
+  // Near either end, snap to the end slot. The few slots beyond an opened cell would be narrower
+  // than a gap, and could not remain a strip.
   const fewest = source.layout.gap / getPitch(source, track);
   if (countColumns(track) - 1 - offset < fewest) return track.last;
   return offset < fewest ? track.first : track.first + offset;
 }
 
-/** The columns of a span whose slots' numbers are multiples of `step`. */
+/** Returns the columns in a span whose slot numbers are multiples of `step`. */
 function listMultiples({ firstSlot }: LogOutline, { first, last }: Span, step: number): number[] {
   return range(Math.ceil((first + firstSlot) / step) * step - firstSlot, last + 1, step);
 }
 
 const roundUpToPowerOfTen = (count: number): number => 10 ** Math.ceil(Math.log10(count));
 
-/** For example, "slots 5 to 27". */
+/** Returns the name of a span of log columns, such as "slots 5 to 27" or "slot 5". */
 export function nameSlots({ outline, slotTerm }: LogGridModel, { first, last }: Span): string {
   const [from, to] = [first, last].map((column) => column + (outline?.firstSlot ?? 0));
   return from === to ? `${slotTerm} ${from}` : `${slotTerm}s ${from} to ${to}`;
 }
 
-/** For example, "slots 5 to 27: 22 chosen". It counts nothing if some are forgotten, since the outline lists only held slots. */
+/**
+ * Describes a span of log columns with the number of chosen slots in it, such as "slots 5 to 27: 22
+ * chosen". The count is omitted if the span includes forgotten slots, because the log's summary
+ * covers only slots that are still held.
+ */
 export function describeChoices(model: LogGridModel, span: Span): string {
   const slots = nameSlots(model, span);
   if (span.first < (model.forgottenCount ?? 0)) return slots;
@@ -78,7 +110,11 @@ export function describeChoices(model: LogGridModel, span: Span): string {
   return `${slots}: ${bisectRight(chosen, span.last) - bisectLeft(chosen, span.first)} ${model.chosenHeading}`;
 }
 
-/** Round numbers above their chips. They keep clear of the neighbouring columns and of the button to earlier slots. */
+/**
+ * Returns the round slot numbers, such as 5, 10 and 15, to show above a strip (several slots
+ * compressed into one column). Numbers that would overlap the next column or the button for earlier
+ * slots are left out.
+ */
 export function placeTicks(
   source: LabelSource,
   track: Track,
@@ -106,7 +142,10 @@ export function placeTicks(
 
 type ChipStretch = Span & Pick<PlacedChip, 'kind'>;
 
-/** A server's stretches within a span. What it has decided but not applied is waiting. */
+/**
+ * Returns a server's runs of adjacent slots in the same state, clipped to `span`. Slots that the
+ * server has decided but not yet applied get the kind `waiting`.
+ */
 function listStretches(model: LogGridModel, row: number, span: Span): readonly ChipStretch[] {
   const { appliedCount = 0 } = model.rows[row] ?? {};
   return (model.outline?.rows[row]?.stretches ?? [])
@@ -136,8 +175,10 @@ function describeStretches({ words }: LogOutline, stretches: readonly ChipStretc
 }
 
 /**
- * One server's chips in a strip. A band has no element for each slot, so its cost does not grow with the log.
- * @param rowCount what the row says of its length, such as "25 missed"
+ * Lays out one server's markers in a strip (several slots compressed into one column). Very narrow
+ * slots are merged into a bar without an element per slot, so the cost does not grow with the log.
+ * Returns undefined if `track` is not a strip.
+ * @param rowCount the row's slot count, such as "25 missed", for the accessible name
  */
 export function placeStrip(
   source: LabelSource,
@@ -165,7 +206,7 @@ export function placeStrip(
   }
 
   const getSpot = ({ first }: Span): number => Math.floor((first * pitch) / RESOLUTION);
-  /** Keeps one of the narrow spans at each spot. */
+  /** Drops very narrow spans that would be drawn at the same position as the span before them. */
   const thinOut = (spans: readonly ChipStretch[]): readonly ChipStretch[] =>
     spans.filter((one, i) => {
       const previous = spans[i - 1];
@@ -191,8 +232,10 @@ export function placeStrip(
 }
 
 /**
- * What each row with chips says of its length: "25 missed" for all the chosen slots whose decision it
- * lacks, if one of those is a chip, and otherwise "25 kept" for the slots in which it holds a value.
+ * Returns each server's slot count, which is shown when part of the log is compressed. If the
+ * server lacks the decision of a chosen slot in the compressed part, the text counts all such
+ * slots, as in "25 missed". Otherwise it counts the slots in which the server holds a value, as in
+ * "25 kept".
  */
 export function listRowCounts({ model, tracks }: LabelSource): readonly (string | undefined)[] {
   const { outline } = model;

@@ -23,25 +23,42 @@ import {
   toTrack,
 } from './selectColumns.ts';
 
-/** The width of a chip with its gap, in em: while none has to narrow, at most, and in the stub. */
+/**
+ * The width of a chip (one slot's marker in a compressed log column) plus its gap, in em. `full` is
+ * the normal width, `most` the maximum, and `stub` the width of a chip for a forgotten slot.
+ */
 const PITCH = { full: 1.1, most: 1.65, stub: 0.6 };
-/** The number of chips in the stub, which stands for the slots that every server has forgotten. */
+/**
+ * The number of narrow markers drawn at the start of a compressed log to represent the slots that
+ * every server has forgotten.
+ */
 const STUB_COUNT = 3;
-/** The least width of a strip with its gap, in em, so that it can be seen between two cells. */
+/**
+ * The minimum width of a strip (several slots compressed into one column) plus its gap, in em. It
+ * keeps the strip visible between two cells.
+ */
 const LEAST_STRIP_WIDTH = 0.6;
-/** The share of the width that the chips keep from all cells but the most important. */
+/**
+ * The fraction of the log's width that is reserved for compressed slots. Only the most important
+ * slots may take from it to be shown as full cells.
+ */
 const CHIP_SHARE = 0.25;
-/** The width that the chips keep from the empty last column, in em. */
+/**
+ * The width, in em, that the compressed slots get before any is given to the empty column at the
+ * end of the log.
+ */
 const WIDTH_BEFORE_SPARE = 9;
 const ROUNDING = 0.001;
 
 export interface ChipOptions {
-  /** The columns that the user has opened or the caption names, the most important first. */
+  /** The columns that the user has expanded or that the caption mentions, most important first. */
   readonly named: readonly number[];
   readonly showsWholeLog: boolean;
 }
 
-/** The columns that should be cells, the most important first. */
+/**
+ * Returns the columns that should stay full cells when the log is compressed, most important first.
+ */
 const listWanted = (outline: LogOutline, named: readonly number[]): readonly number[] =>
   [
     ...named,
@@ -57,7 +74,10 @@ export const toStrip = (span: Span, widthWithGap: number, gap: number): Track =>
   isStrip: true,
 });
 
-/** Divides a width among the columns of a span. The wanted ones become cells while the chips keep their share. */
+/**
+ * Divides `width` among the columns of a span. The `wanted` columns become full cells as long as
+ * enough width remains for the others, which are compressed into strips.
+ */
 function divideSpan(
   span: Span,
   width: number,
@@ -74,7 +94,8 @@ function divideSpan(
   }
   for (const column of wanted) {
     const forStrips = (cells.size + 2) * LEAST_STRIP_WIDTH;
-    // A hole or a violation may stand beside the caption's slot even in the narrowest log.
+    // Even the narrowest log may show a hole or a violation as a second cell, beside the caption's
+    // slot.
     const isEssential = cells.size < (column < span.last ? 2 : 1);
     addCell(column, Math.max(forStrips, isEssential ? 0 : CHIP_SHARE * width));
   }
@@ -104,7 +125,11 @@ function divideSpan(
   });
 }
 
-/** Every held slot as a cell or a chip, after a stub for the forgotten ones or after all of them. */
+/**
+ * Chooses the columns of a log that is too long for full cells. Every slot that is still held
+ * becomes either a cell or a chip (a narrow marker without text). The forgotten slots are
+ * represented by a few chips at the start, unless `showsWholeLog` includes them all.
+ */
 export function selectChips(
   model: LogGridModel,
   outline: LogOutline,
@@ -133,7 +158,7 @@ export function selectChips(
     ...divideSpan(held, slotsWidth - stubWidth - endRoom, wanted, room),
   ];
   const endRoom = Math.max(getSpareRoom(layout), ...listEndRooms(model, room));
-  // The empty column takes no room from the wanted cells.
+  // The empty column takes no width from the wanted cells.
   const usual = listTracks(hasSpare ? Math.min(freeWidth - ROUNDING, endRoom) : 0);
   const tracks = hasRoomForMins(model, room, usual)
     ? usual
@@ -141,7 +166,10 @@ export function selectChips(
   return { tracks: addEmptyColumns(tracks, columnCount, room), cellWidth: room.cellWidth };
 }
 
-/** The columns in view with one chip widened to a cell. That cell covers the chip's place, and so stays under the pointer. */
+/**
+ * Returns the visible columns with one compressed slot (a "chip") expanded into a full cell. The
+ * cell covers the chip's position, so it stays under the pointer.
+ */
 export function openChip(
   column: number,
   { tracks, cellWidth }: Columns,
@@ -165,7 +193,7 @@ export function openChip(
     const first = tracks[0]?.first ?? 0;
     if (column > chipsBefore.first && left >= stripLeft + gap)
       return [...earlier, toStrip(chipsBefore, left - stripLeft, gap)];
-    // Near the log's end, the cell may need the room of earlier columns.
+    // Near the log's end, the cell may need the space of earlier columns.
     return left < centred && column > first
       ? [toStrip({ first, last: column - 1 }, left, gap)]
       : earlier;

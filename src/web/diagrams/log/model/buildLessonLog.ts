@@ -25,10 +25,16 @@ import {
 } from './slideNotes.ts';
 
 const MIN_COLUMNS = 2;
-/** An exercise or a what-if goes beyond the script, and gets up to this many as it uses them. */
+/**
+ * The number of columns that a lesson's log can grow to when an exercise or the user's own actions
+ * use slots that the script does not.
+ */
 const UNPLANNED_COLUMNS = 3;
 const MAX_COLUMNS = 7;
-/** Beside a timeline, a log with more slots than this moves on past the forgotten ones. */
+/**
+ * The number of slots that a lesson's log aims to show beside a timeline. A longer log scrolls past
+ * its forgotten slots.
+ */
 const WINDOW_COLUMNS = 4;
 
 interface Slide {
@@ -39,21 +45,30 @@ interface Slide {
   /** The slot that the slide is about. */
   readonly slot: number;
   readonly targets: readonly ScriptHighlightTarget[];
-  /** A question is open, which the explanations below the log could give away. */
+  /**
+   * Whether the slide is asking the user a question. The explanations below the log are then
+   * hidden, because they could give the answer away.
+   */
   readonly isAsking: boolean;
   readonly isPhone?: boolean;
-  /** During a transition, the log already has the shape of the one that it leads to. */
+  /**
+   * During a transition between slides, the log as it will be at the end. The log takes that shape
+   * in advance.
+   */
   readonly destination?: LogGridModel | undefined;
 }
 
 export interface LessonLog {
   readonly model: LogGridModel;
-  /** The slots to keep room for. */
+  /** The number of slots to reserve space for. */
   readonly columnCount: number;
   readonly focusColumn: number;
 }
 
-/** A cause comes before its result: Done, what has been heard of it, and then Min. */
+/**
+ * The order of the fields beside a lesson's log. A cause comes before its result: first Done, then
+ * the Done values heard from other servers, and then Min.
+ */
 const FIELD_ORDER: readonly LogFieldId[] = [
   'promise',
   'window',
@@ -67,8 +82,9 @@ const FIELD_ORDER: readonly LogFieldId[] = [
 ];
 
 /**
- * The log on a slide. Its shape follows from `logParts` and the run's outline, so it is the same on
- * every slide of a run. A part is drawn once it is among the `introducedParts`.
+ * Builds the log for a lesson's slide. Its shape depends on the `logParts` option and on a summary
+ * of the whole run, so it is the same on every slide of that run. A part is drawn only once it is
+ * among the `introducedParts`.
  */
 export function buildLessonLog(slide: Slide): LessonLog {
   const { snapshot, scenario, labels, options, slot, targets, isAsking, destination } = slide;
@@ -84,14 +100,15 @@ export function buildLessonLog(slide: Slide): LessonLog {
   const showsCalls = scenario.cluster.clerks > 0 && !hasTimeline && !hidesCalls(options);
   // A phone needs the width of the window field for slots.
   const hasWindowNote = slide.isPhone === true && logParts.includes('window');
-  // A store explains itself once it holds something.
+  // The store needs no introduction once it holds data.
   const hasData = destination
     ? destination.fields.some(({ id, isReserved }) => id === 'store' && !isReserved)
     : snapshot.world.nodes.some((node) => getNodeKvState(node)?.database.length);
   const isDrawn = (id: LogFieldId): boolean => isIntroduced(id) || (id === 'store' && hasData);
   const explains = (part: string): boolean => !isAsking && isIntroduced(part);
   const highlights = getSlideHighlights(targets, slot);
-  // On a phone, room for these two notes would cost the cells their words, or displace the timeline.
+  // On a phone, reserving space for these two notes would leave none for the cells' status words,
+  // or would displace the timeline.
   const hasRoomForNotes = !isBelowTimeline(slide);
   const hasHoleNote =
     logParts.includes('waiting') && (hasRoomForNotes || pointsAt(slide, 'waiting'));
@@ -125,7 +142,8 @@ export function buildLessonLog(slide: Slide): LessonLog {
     hidesViolation: !options.showsViolation,
     reservesBoundary: hasBoundary,
     marksStore: (server) => !isAsking && highlights.part?.(server, 'store') !== undefined,
-    // The lanes above it say enough about each server, and a phone needs the width for slots.
+    // The timeline above the log says enough about each server, and a phone needs the width for
+    // slots.
     hasBareNames: hasTimeline && scenario.challenge === undefined,
     showsWindows: hasWindowNote,
     stores: outline.stores,
@@ -169,8 +187,10 @@ const pointsAt = ({ targets }: Slide, part: LogPart): boolean =>
   targets.some((target) => 'part' in target && target.part === part);
 
 /**
- * On a phone, what a server has heard and its Min fill the line below its cells. A second line would
- * displace the timeline, so other fields appear only when pointed at, and then take their place.
+ * Returns the fields (pieces of server state) to show in a slide's log. On a phone with a timeline,
+ * a server's heard Done values and its Min fill the line below its cells, and a second line would
+ * displace the timeline. Other fields then appear only when the slide highlights them, and replace
+ * those two.
  */
 function listFields(slide: Slide): readonly LogFieldId[] {
   const fields = FIELD_ORDER.filter((id) => slide.options.logParts.includes(id));

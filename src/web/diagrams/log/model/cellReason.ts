@@ -5,7 +5,10 @@ import type { LogCellState } from '#protocols/shared/viewModels';
 import { formatAddress } from '#simulator/address';
 import type { LogCell } from '../types.ts';
 
-/** What a cell's state means, in one sentence. It tells what is chosen only where the log does. */
+/**
+ * Returns one sentence that explains a log cell's state, for its tooltip. The sentence says what is
+ * chosen only if the log shows that too.
+ */
 export function explainCell(
   kind: LogCell['kind'],
   cell: LogCellState,

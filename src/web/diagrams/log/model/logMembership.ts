@@ -7,14 +7,20 @@ import { type Address, formatAddress } from '#simulator/address';
 
 /** Who votes in one slot of a log whose acceptors can change. */
 export interface SlotMembership {
-  /** Null beyond every replica's window, where a command that is not applied yet may change them. */
+  /**
+   * The slot's acceptors. Null if the slot is beyond every replica's window, because a command that
+   * is not yet applied may still change them.
+   */
   readonly acceptors: readonly Address[] | null;
-  /** The majorities that chose a value here. Empty unless one is of the wrong configuration. */
+  /**
+   * The majorities that chose a value in this slot. Empty unless one of them belongs to the wrong
+   * configuration of acceptors.
+   */
   readonly majorities: readonly Majority[];
 }
 
 interface Majority extends ConfiguredChoice {
-  /** "majority of S3, S4, S5". */
+  /** The majority's label, such as "majority of S3, S4, S5". */
   readonly label: string;
 }
 
@@ -31,7 +37,11 @@ const abbreviateBriefly = (servers: readonly Address[]): string =>
     ? `${listBriefly(servers.slice(0, 1))}–${servers.at(-1)}`
     : listBriefly(servers);
 
-/** The line for one of a slot's two sets, in three wordings: "S2 used S3–S5", "S2: S3–S5" and "S2: S3–5". */
+/**
+ * Returns three wordings, longest first, of the line that says which server uses a set of
+ * acceptors: "S2 used S3–S5", "S2: S3–S5" and "S2: S3–5". It is needed for a slot in which servers
+ * disagree about the set.
+ */
 function describeUse(
   user: Address | undefined,
   verb: string,
@@ -44,10 +54,10 @@ function describeUse(
 }
 
 /**
- * The wordings of a slot's heading, from the longest to the shortest: its acceptors, and also the other set
- * if one has chosen a value there. With two lines, each says who uses a set, and the set that has chosen
- * stands next to its value.
- * @param proposers the servers that propose a value there
+ * Returns the wordings of the heading that lists a slot's acceptors, longest first. If a different
+ * set of acceptors has chosen a value in the slot, both sets are named. With two lines, each line
+ * says which server uses its set, and the set that chose the value comes last, next to that value.
+ * @param proposers the servers that are proposing a value in the slot
  */
 export function describeAcceptors(
   { acceptors, majorities }: SlotMembership,
@@ -74,7 +84,10 @@ export function describeAcceptors(
   return newLines.map((line, i) => `${line}\n${oldLines[i]}`);
 }
 
-/** According to the most advanced replica. Null if the protocol has no reconfiguration. */
+/**
+ * Returns who votes in a slot, according to the most advanced replica. Null if the protocol has no
+ * reconfiguration.
+ */
 export function getSlotMembership(snapshot: Snapshot, slot: number): SlotMembership | null {
   const { world } = snapshot;
   const current = getConfigurations(world).findLast(({ since }) => since <= slot);

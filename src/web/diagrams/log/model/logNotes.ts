@@ -20,7 +20,10 @@ import { shortenKey } from './shortenKey.ts';
 
 export type HoleSource = Pick<LogSource, 'snapshot' | 'scenario' | 'labels'>;
 
-/** More calls, holes or queued commands than this do not fit below the log. */
+/**
+ * The maximum number of client calls, holes or queued commands to list in the notes below the log.
+ * More would not fit.
+ */
 export const MAX_LISTED = 4;
 
 export const formatFact = ({ snapshot, labels }: HoleSource, fact: Fact): string =>
@@ -29,14 +32,20 @@ export const formatFact = ({ snapshot, labels }: HoleSource, fact: Fact): string
 export const formatFactSentence = ({ snapshot, labels }: HoleSource, fact: Fact): string =>
   renderPhrase(toSentence(describeFact(fact, snapshot.protocol, labels)));
 
-/** Whether the run is an experiment to which the user has added no request. Its notes then keep to its point. */
+/**
+ * Whether the run is a built-in experiment in which the user has sent no requests of their own. The
+ * log's notes then stick to the experiment's topic.
+ */
 export function hasOnlyExperimentsRequests({ scenario, snapshot }: HoleSource): boolean {
   if (!isExperiment(scenario)) return false;
   const scriptedCalls = scenario.script.filter(({ verb }) => verb === 'call');
   return snapshot.facts.calls.length <= scriptedCalls.length;
 }
 
-/** A running log has one note: that of the first writer with something to say. */
+/**
+ * Combines several note writers into one that returns at most one note: the first note of the first
+ * writer that has any. The log of a live run shows only one such note.
+ */
 export const chooseNote =
   (...writers: readonly NoteWriter[]): NoteWriter =>
   (context) => {
@@ -51,8 +60,10 @@ const isPointedAt = ({ highlights }: LogSource, servers: readonly Address[], par
   servers.some((server) => highlights?.part?.(server, part));
 
 /**
- * Without a leader, only a replica looks at the log, and from edition 2 only up to the last request.
- * Nothing fills a hole beyond that.
+ * Whether a hole in this server's log would hold up something that the server is waiting for. That
+ * is true of any running server in a protocol with a leader. Without a leader, only a waiting
+ * replica reads the log, and from protocol edition 2 only up to the last request. Nothing fills a
+ * hole beyond that.
  */
 export function mindsHoles({ snapshot, scenario }: HoleSource, server: Address): boolean {
   const { hasLeader, getPendingRequests, getStoredSlots } = getProtocol(snapshot.protocol);
@@ -70,7 +81,10 @@ export function mindsHoles({ snapshot, scenario }: HoleSource, server: Address):
   );
 }
 
-/** A replica waits for a hole if that is its next slot and it knows of a later decision. */
+/**
+ * Returns a note for each hole that stops replicas from applying their logs. A replica is waiting
+ * for a hole if that is its next slot to apply and it knows of a later decision.
+ */
 export function describeHoles(source: NoteContext): readonly LogNote[] {
   const { snapshot, labels, rows } = source;
   const waiting = new Map<number, Address[]>();
@@ -88,7 +102,11 @@ export function describeHoles(source: NoteContext): readonly LogNote[] {
   }));
 }
 
-/** Explains decisions before the boundary, on a server whose roles garbage-collect separately. */
+/**
+ * Returns a note that explains why some servers still show decisions before their garbage
+ * collection boundary. This happens when roles collect garbage separately: the acceptor has dropped
+ * its votes, but the replica keeps its decisions.
+ */
 export function describeKeptDecisions({ snapshot, labels, rows }: NoteContext): readonly LogNote[] {
   const servers = rows
     .filter(
@@ -110,7 +128,7 @@ export function describeCalls({ snapshot: { world, facts } }: LogSource): readon
   });
 }
 
-/** "C1: get k → x", "C2: a=1 waiting". */
+/** Formats a client's call with its result, such as "C1: get k → x" or "C2: a=1 waiting". */
 function describeCall({ clerk, op, key, value, returnedAt, result }: ClerkCall): string {
   const operation = encodeOperation({
     clerk,

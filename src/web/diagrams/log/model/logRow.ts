@@ -18,7 +18,10 @@ interface LogRowOptions {
 
 const holdsLog = (roles: readonly ServerRole[]): boolean => roles.some((role) => role !== 'leader');
 
-/** A spare is an acceptor once a configuration names it, although it starts that role only when a leader asks. */
+/**
+ * Returns the roles to show for a server in the log. A spare server is listed as an acceptor once a
+ * configuration includes it, although it starts that role only when a leader first contacts it.
+ */
 function getListedRoles(snapshot: Snapshot, server: Address): readonly ServerRole[] {
   const roles = getServerRoles(snapshot, server);
   const isNamed =

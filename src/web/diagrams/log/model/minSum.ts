@@ -12,11 +12,15 @@ import type { MinSum } from '../types.ts';
 import { getProgressMarker } from './logFields.ts';
 import type { LogSource } from './logSource.ts';
 
-/** The candidates for the sum: the server that a caption on Min names, the one that acts, and then the others that are connected. */
+/**
+ * Returns the candidates for the server whose Min the log explains, best first: the server that a
+ * caption about Min names, the leader or latest proposer, and then all connected servers.
+ */
 export function listSumServers(run: Position, { state, server }: Evidence): readonly Address[] {
   const connected = listConnected(run.snapshot);
   const faults = listFaultsBetween(run.trace, 0, run.eventIndex);
-  // The server that has been up the longest changes only when it fails.
+  // Prefer the server that has been up longest, because that choice changes only when the server
+  // fails.
   const steadiest = sort(connected, (one) =>
     faults.findLastIndex((fault) => fault.kind === 'crash' && fault.server === one),
   );
@@ -25,10 +29,16 @@ export function listSumServers(run: Position, { state, server }: Evidence): read
   return [named, actor, ...steadiest].filter((one) => typeof one === 'number');
 }
 
-/** Bounds the search in a long run. */
+/**
+ * The maximum number of recent rounds to search for the latest proposer, which bounds the cost in a
+ * long run.
+ */
 const MAX_ATTEMPTS = 50;
 
-/** Undefined with several clients, whose servers take turns too quickly for the sum to follow. */
+/**
+ * Returns the connected server that most recently completed a round. Undefined if there are several
+ * clients, because their servers take turns too quickly for the explanation of Min to follow.
+ */
 function findLatestProposer(run: Position, connected: readonly Address[]): Address | undefined {
   const { trace, eventIndex, snapshot } = run;
   if (snapshot.world.clerks.length > 1) return undefined;
@@ -48,7 +58,10 @@ function findLatestProposer(run: Position, connected: readonly Address[]): Addre
 
 const RANKS = ['highest', '2nd highest', '3rd highest', '4th highest', '5th highest'];
 
-/** Undefined if the server's numbers do not give its real Min, as with a bug or under a new leader. */
+/**
+ * Returns the calculation of one server's Min from the Done values that it has heard. Undefined if
+ * those values do not give its actual Min, as can happen with a bug or under a new leader.
+ */
 export function findMinSum(source: LogSource, rows: readonly LogRowView[]): MinSum | undefined {
   const { snapshot, scenario, sumServers = [] } = source;
   if (getPresenter(snapshot.protocol).log.keepsEverything?.(scenario.cluster)) return undefined;

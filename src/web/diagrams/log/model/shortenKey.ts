@@ -1,7 +1,10 @@
 import { shortenText } from '#lib/shortenText';
 
 const MAX_LENGTH = 12;
-/** Keys that begin alike keep this much of their start, and a part in which they differ. */
+/**
+ * When long keys have the same beginning, each is shortened to this many leading characters,
+ * followed by the part in which they differ.
+ */
 const SHARED_LENGTH = 4;
 const MIN_DIFFERING_LENGTH = 6;
 const MAX_DIFFERING_LENGTH = 24;
@@ -9,7 +12,10 @@ const MAX_DIFFERING_LENGTH = 24;
 const keepStart = (key: string): string =>
   key.length <= MAX_LENGTH ? key : shortenText(key, MAX_LENGTH - 1);
 
-/** Keeps the start of a long key, as the log's cells do, and what tells it from the keys beside it. */
+/**
+ * Shortens a long key for display. It keeps the key's start, as the log's cells do, and also the
+ * part that distinguishes it from any similar key in `keys`.
+ */
 export function shortenKey(key: string, keys: readonly string[] = []): string {
   if (key === '') return '""';
   const alike = keys.filter((other) => other !== key && keepStart(other) === keepStart(key));

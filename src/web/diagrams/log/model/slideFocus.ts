@@ -5,12 +5,16 @@ import { getCellText, type LogCell, type LogColumn, type LogGridModel } from '..
 
 export interface SlideFocus {
   readonly targets: readonly ScriptHighlightTarget[];
-  /** The log before the slide's events, and after them. */
+  /** `start` is the log before the slide's events, and `end` is the log after them. */
   readonly start: LogGridModel;
   readonly end: LogGridModel;
 }
 
-/** @param model the log at any point of the transition to the slide */
+/**
+ * Returns the log with the slide's subject emphasized. Columns that the slide neither changes nor
+ * highlights are faded.
+ * @param model the log at any point during the transition to the slide
+ */
 export function withSlideFocus(model: LogGridModel, focus: SlideFocus): LogGridModel {
   const { targets, start, end } = focus;
   if (targets.length === 0) return model;
@@ -41,7 +45,11 @@ function getTargetSlot(target: ScriptHighlightTarget): number | undefined {
   return 'seq' in target ? target.seq : undefined;
 }
 
-/** Whether the cell has been decided or applied, where another server was that far already. */
+/**
+ * Whether this cell has just become decided or applied, in a slot where another server had already
+ * reached that state.
+ * @param before the column's cells before the slide's events
+ */
 function hasCaughtUp({ kind }: LogCell, row: number, before: readonly LogCell[]): boolean {
   const isSettled = kind === 'decided' || kind === 'applied';
   const isNew = before[row]?.kind !== kind;

@@ -8,7 +8,10 @@ import { formatFact, formatFactSentence } from './logNotes.ts';
 import type { NoteContext } from './logSource.ts';
 import { findExplainedStanding } from './minNote.ts';
 
-/** For whom the best informed server's Min waits. */
+/**
+ * Returns a note that names the servers that Min is waiting for, as seen by the best-informed
+ * server.
+ */
 export function describeMinWait(source: NoteContext): readonly LogNote[] {
   const { snapshot, highlights, standing } = source;
   if (!standing) return [];
@@ -27,7 +30,10 @@ export function describeMinWait(source: NoteContext): readonly LogNote[] {
   return [{ kind: 'gc', text, briefText, isEmphasized }];
 }
 
-/** Works out one server's Min, briefly enough for one line of a phone, unless another note explains something. */
+/**
+ * Returns a note that shows how one server's Min is calculated, short enough for one line on a
+ * phone. Empty if another note is already explaining something.
+ */
 export function describeMinRule(source: NoteContext): readonly LogNote[] {
   if (source.model.notes.some(({ kind }) => kind !== 'info')) return [];
   const standing = findExplainedStanding({ ...source, explainsMin: 'always' });
@@ -36,7 +42,10 @@ export function describeMinRule(source: NoteContext): readonly LogNote[] {
   return [{ kind: 'gc', text }];
 }
 
-/** Stands in for the window field, and names the frames around the cells. */
+/**
+ * Returns a note that lists each replica's proposal window. It replaces the `window` field, and
+ * explains the frames drawn around the cells.
+ */
 export function describeWindows({ labels, model }: NoteContext): readonly LogNote[] {
   const { position, first } = labels;
   const windows = model.rows.flatMap(({ name, window }) =>

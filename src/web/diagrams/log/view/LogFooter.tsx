@@ -3,7 +3,7 @@ import { TextWithValues } from '../../../design-system/TextWithValues.tsx';
 import { ValueChip } from '../../../design-system/ValueChip.tsx';
 import type { Footer } from '../layout/layoutLog.ts';
 
-/** The notes under the log. Those without room are there only for screen readers. */
+/** Renders the notes under the log. Notes that do not fit are included only for screen readers. */
 export function LogFooter({ notes, texts, reach }: Footer): ReactNode {
   return (
     <div className="log-footer" data-reach={reach}>

@@ -1,10 +1,13 @@
-/** Counts header rows and columns too. */
+/** A cell's zero-based position in the log's grid. Header rows and columns are counted too. */
 export interface GridPosition {
   readonly row: number;
   readonly column: number;
 }
 
-/** The position after a key press, following the ARIA grid pattern. Null for other keys. */
+/**
+ * Returns the grid position to which a key press moves the focus, following the ARIA grid pattern.
+ * Null if the key is not a navigation key.
+ */
 export function moveInGrid(
   press: { readonly key: string; readonly ctrlKey: boolean; readonly metaKey: boolean },
   from: GridPosition,

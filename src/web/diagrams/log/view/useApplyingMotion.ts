@@ -2,11 +2,17 @@ import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { useMediaQuery } from '../../../design-system/useMediaQuery.ts';
 import type { LogRow } from '../types.ts';
 
-/** However many cells a server applies at once, they and the store take at most a second. */
+/**
+ * The maximum time to animate the cells that a server applies at once, however many there are.
+ * Together with the store's animation, this takes at most a second.
+ */
 const MAX_CELLS_MS = 750;
 const FILL_MS = 250;
 
-/** Fills the cells that a server has just applied, one after another, and then colours the entry of its store. */
+/**
+ * Animates the cells that a server has just applied by filling them one after another, and then
+ * colours the affected entry in its store.
+ */
 export function useApplyingMotion(
   grid: RefObject<HTMLElement | null>,
   rows: readonly LogRow[],
@@ -27,7 +33,10 @@ export function useApplyingMotion(
   }, [grid, rows, isMotionReduced, isFast]);
 }
 
-/** The ARIA index counts from one, and includes the names' column. */
+/**
+ * Returns a cell's zero-based slot column. It subtracts 2, because `aria-colindex` counts from 1
+ * and includes the column of server names.
+ */
 const getColumn = (cell: Element): number => Number(cell.getAttribute('aria-colindex')) - 2;
 
 function animateRow(row: Element, firstColumn: number): void {

@@ -4,14 +4,20 @@ import { clamp } from '#lib/geometry';
 import { isFocusedByPointer, restoreFocus } from '../../../design-system/focusTracking.ts';
 import { type GridPosition, moveInGrid } from './gridNavigation.ts';
 
-/** Column 0 holds the row headers. The slots follow, then the fields. */
+/**
+ * The dimensions of the log's grid for keyboard navigation. Column 0 holds the row headers,
+ * followed by the slots and then the fields.
+ */
 interface GridShape {
   readonly rowCount: number;
   readonly slotCount: number;
   readonly fieldCount: number;
   /** The indexes of the slots in view. */
   readonly shown: readonly number[];
-  /** The row of chosen values, which has no fields; null if there is none. */
+  /**
+   * The index of the row of chosen values, which has no field columns. Null if there is no such
+   * row.
+   */
   readonly chosenRow: number | null;
 }
 
@@ -37,7 +43,10 @@ export function useGridFocus(shape: GridShape, showSlot: (index: number) => void
   const grid = useRef<HTMLDivElement>(null);
   const [active, setActive] = useState<GridPosition>({ row: 1, column: 1 });
   const hasFocus = useRef(false);
-  /** The cell that the focus comes from, unless a key has moved it. After a click, the keys stay the page's. */
+  /**
+   * The previously focused cell, or null if a key moved the focus. It records whether the focus
+   * came from a click, after which key presses still go to the page's shortcuts.
+   */
   const origin = useRef<HTMLElement | null>(null);
 
   const isSlot = (column: number): boolean => column > 0 && column <= slotCount;
@@ -66,12 +75,13 @@ export function useGridFocus(shape: GridShape, showSlot: (index: number) => void
   return {
     grid,
     getCellProps,
-    /** Returns whether the key moves the focus. */
+    /** Moves the focus if the key is a navigation key, and returns whether it was one. */
     move(event: KeyboardEvent): boolean {
       const size = { rows: rowCount, columns: 1 + slotCount + fieldCount, page: shown.length };
       const to = moveInGrid(event, { row, column }, size);
       if (!to) return false;
-      // React reports no focus that a closing form gives back, but a key proves that the grid has it.
+      // React reports no focus event when a closing form returns the focus, but a key press proves
+      // that the grid has it.
       hasFocus.current = true;
       origin.current = null;
       if (event.key === 'Home' || event.key === 'End' || isSlot(to.column))

@@ -6,12 +6,14 @@ import { openChip } from '../layout/selectChips.ts';
 import { hasColumn } from '../layout/selectColumns.ts';
 import type { LogGridModel } from '../types.ts';
 
-/** Browsers limit the width of an element. */
+/**
+ * The maximum scrollable width of the log, in pixels. Browsers limit how wide an element can be.
+ */
 const MAX_SCROLL_WIDTH = 8_000_000;
 const PIXELS_PER_COLUMN = 80;
 
 export interface LogViewOptions extends Omit<LogOptions, 'view'> {
-  /** A column to open as a cell once. */
+  /** A column to expand into a full cell. It is expanded once, when this value changes. */
   readonly revealColumn?: number | null;
 }
 
@@ -20,11 +22,16 @@ interface LogViewControls {
   /** The width to add to the scroller's content, in pixels. */
   readonly range: number;
   onScroll(): void;
-  /** Makes a column a cell. One that is out of view brings the whole log with it. */
+  /**
+   * Shows a column as a full cell. If its slot is forgotten, the log's other forgotten slots are
+   * revealed too.
+   */
   show(column: number): void;
-  /** Widens a chip to a cell at its place. */
+  /** Expands a compressed slot into a full cell at the same position. */
   openChip(column: number): void;
-  /** Shows the whole log, or follows the run again if it is shown. */
+  /**
+   * Reveals the forgotten slots, or returns to the newest slots if the whole log is already shown.
+   */
   toggleWholeLog(): void;
 }
 
@@ -45,7 +52,8 @@ export function useLogView(
   const step = Math.min(PIXELS_PER_COLUMN, MAX_SCROLL_WIDTH / Math.max(1, window.lastStart));
   const namedColumn = options.namedColumns?.[0];
 
-  // Another run would otherwise get the anchor's columns once its log is as long.
+  // Drop a stale anchor, or another run would reuse its columns once that run's log reached the
+  // same length.
   if (view.anchor && !window.isAnchored && focus === null) setView({ ...view, anchor: undefined });
 
   function show(column: number): void {
@@ -61,7 +69,10 @@ export function useLogView(
 
   const drawn = useRef({ window, model, namedColumn });
   const [previous, setPrevious] = useState({ focus, reveal });
-  /** The columns as they were before this render, if that one was a cell among them. */
+  /**
+   * Returns a record of the columns as they were before this render, so that `column` can stay in
+   * place. Undefined if `column` was not a full cell then.
+   */
   function anchorAt(column: number | null): Anchor | undefined {
     const before = drawn.current;
     const wasCell = column !== null && hasColumn(before.window.tracks, column);
