@@ -7,8 +7,9 @@ import type { Label, TallyDot, TimelinePhase } from '../../types/marks.ts';
 import type { TimelineSource } from '../arrows/timelineSource.ts';
 
 /**
- * Gives a phase the tally of its leader, if that leader has counted a false vote. A tally otherwise
- * shows the votes that were cast, which would hide the mistake that the caption is about.
+ * If a bug made the leader count a vote that was never cast, returns the phase with the leader's
+ * own vote count. The count normally shows the real votes, which would hide the mistake that the
+ * caption describes.
  */
 export function withLeadersCount(
   { trace, snapshot, eventIndex }: TimelineSource,

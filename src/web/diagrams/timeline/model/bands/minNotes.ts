@@ -12,7 +12,10 @@ import { createLaneNote } from './laneMarks.ts';
 
 const hasMin = ({ snapshot }: ColumnSource): boolean => !getProtocol(snapshot.protocol).hasLeader;
 
-/** @param band the last round of a block */
+/**
+ * Returns the note "Min waits for …" if some server keeps Min from advancing.
+ * @param band the last of a series of rounds that the timeline summarizes as one block
+ */
 export function noteWaitingMin(source: ColumnSource, { subject }: Band): readonly TimelineNote[] {
   if (subject.kind !== 'attempt' || !hasMin(source)) return [];
   const { minHeldBy } = getStanding(source, subject.start);
@@ -21,7 +24,10 @@ export function noteWaitingMin(source: ColumnSource, { subject }: Band): readonl
   return [createLaneNote(source, subject.attempt.server, subject.start, rows, 'fault')];
 }
 
-/** Marks where Min has passed several slots at once, just after a server has lagged behind. */
+/**
+ * Returns the note "Min moves to …" if Min jumps several slots during this round, just after a
+ * lagging server has caught up.
+ */
 export function noteLeapingMin(source: ColumnSource, band: Band): readonly TimelineNote[] {
   if (!hasMin(source)) return [];
   const leap = findLeapAfterLag(source, band.firstStep, band.lastStep);

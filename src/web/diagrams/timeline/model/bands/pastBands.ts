@@ -2,12 +2,15 @@ import { listBetween, listFaultsBetween } from '#engine/history/traceQueries';
 import { type Band, divideIntoBands } from '#engine/narration/facts/bands/divideIntoBands';
 import type { ColumnSource } from '../columns/columnParts.ts';
 
-/** This many finished rounds stay under Keep sending. */
+/**
+ * The number of finished rounds that stay in the timeline while *Keep sending* generates requests.
+ */
 const MAX_PAST_BANDS = 2;
 
 /**
- * The bands that stay before a routine round of Keep sending: the last few since the latest fault, and
- * those from the event `firstCited` on, which the caption needs.
+ * Returns the finished rounds to show before the current one while *Keep sending* generates
+ * requests. These are the last few since the latest fault, and all from the event `firstCited` on,
+ * because the caption refers to them.
  */
 export function listPastBands(
   source: ColumnSource,

@@ -17,8 +17,10 @@ import {
 const REPLIES = { prepare: 'promise', accept: 'accepted' } as const;
 
 /**
- * The phases of a slot or an election that these arrows show. There are none if several servers propose.
- * @param resumedAt a resend at this event stands for the broadcast of an earlier band
+ * Returns the Paxos phases that these arrows show for a slot or an election. Returns none if
+ * several servers propose.
+ * @param resumedAt the event of a resend that is treated as the phase's broadcast, because the
+ *   original was sent in an earlier section of the timeline
  */
 export function getRoundPhases(
   source: ColumnSource,
@@ -98,7 +100,10 @@ function describePhase(
   };
 }
 
-/** What a phase that is no longer in progress has come to. */
+/**
+ * Returns the text that gives the outcome of a finished phase, such as "majority" or "2.S3 is
+ * higher", in a full and a brief version.
+ */
 function describeResult(
   source: ColumnSource,
   phase: BallotPhase,

@@ -21,24 +21,36 @@ import type { TimelineSource } from '../arrows/timelineSource.ts';
 import { createLaneNote } from './laneMarks.ts';
 
 export interface StoryMessages {
-  /** The messages that were on their way in some band. */
+  /** All messages that were in flight during the rounds that the timeline shows. */
   readonly all: readonly TracedMessage[];
-  /** The messages that the caption cites or the user has touched. */
+  /** The messages that the caption cites, or that the user has dropped, held or released. */
   readonly singledOut: readonly TracedMessage[];
-  /** The further tries of a minority, which a note on the lane counts instead of arrows. */
+  /**
+   * The repeated, hopeless rounds of servers in a minority partition. A note such as "3 more tries"
+   * counts them, and their arrows are not drawn.
+   */
   readonly countedTries: readonly Attempt[];
-  /** Whether the message belongs to a try that is only counted, or to a loser of the first election. */
+  /**
+   * Whether a message is not drawn, because it belongs to a repeated round that a note only counts,
+   * or to a loser of the run's first election.
+   */
   isOmitted(message: TracedMessage): boolean;
-  /** The prepares whose ballots are the reason for the rejections that are drawn. */
+  /** The prepares whose higher ballots caused the rejections that are drawn. */
   readonly preempting: ReadonlySet<TracedMessage>;
 }
 
-/** Bounds the search for a picture's messages, counted back from its end. */
+/** The maximum number of recent messages that are searched for those that the timeline draws. */
 export const MAX_SEARCHED_MESSAGES = 3000;
-/** Bounds the search for rejections and their causes. No picture has room for more arrows. */
+/**
+ * The maximum number of recent messages that are searched for rejections and their causes. No
+ * timeline has space for more arrows.
+ */
 const MAX_EXPLAINED_MESSAGES = 400;
 
-/** The step that decides in which band a message is drawn: the last at which it was on its way, since its arrival may begin the next band. */
+/**
+ * Returns the step that decides in which round's section of the timeline a message is drawn. It is
+ * the last step at which the message was in flight, because its arrival may begin the next round.
+ */
 export const getHomeStep = (
   { sentEventIndex, endEventIndex }: TracedMessage,
   cursor: number,
@@ -60,7 +72,10 @@ const getRoundKey = (ballot: Ballot | null, slot: number | null): string =>
 const getMessageKey = ({ message }: TracedMessage): string =>
   getRoundKey(describeMessage(message).ballot, getMessageSlot(message));
 
-/** Lists the messages of these bands, and finds those that are left out and those that preempt a round. */
+/**
+ * Lists the messages of these bands (the sections of the timeline, one for each round), and finds
+ * those that are omitted and those that preempt a round.
+ */
 export function findStoryMessages(
   source: TimelineSource,
   bands: readonly Band[],
@@ -109,8 +124,9 @@ export function isOfFirstLoser(source: TimelineSource, { message }: TracedMessag
 }
 
 /**
- * The tries of servers in a minority of several, apart from each server's first and from those that
- * have a band. Such servers answer each other for as long as the partition lasts.
+ * Returns the hopeless rounds that a note only counts: those of servers in a minority partition of
+ * two or more. Each server's first round is excluded, as are rounds with their own section of the
+ * timeline. Such servers answer each other for as long as the partition lasts.
  */
 function listCountedTries(
   source: TimelineSource,
@@ -135,7 +151,10 @@ function listCountedTries(
     .filter(({ ballot, slot }) => !inBands.has(getRoundKey(ballot, slot)));
 }
 
-/** A note for each server that counts its tries in this band. */
+/**
+ * Returns a note such as "3 more tries" for each server whose repeated rounds in this section of
+ * the timeline are counted instead of drawn.
+ */
 export const noteCountedTries = (
   source: TimelineSource,
   { firstStep, lastStep }: Band,
@@ -150,7 +169,10 @@ export const noteCountedTries = (
     ]),
   );
 
-/** For each rejection, the prepare that gave its sender the higher promise. If that was the sender's own prepare, one copy stands for it. */
+/**
+ * Finds, for each rejection, the prepare that made the rejecting acceptor promise the higher
+ * ballot. If that server sent the prepare itself, one of the copies that it sent to others is used.
+ */
 function findPreempting(
   { snapshot }: TimelineSource,
   messages: readonly TracedMessage[],

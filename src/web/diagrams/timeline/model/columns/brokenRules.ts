@@ -21,7 +21,10 @@ import type { Column, ColumnMark, ColumnsModel } from '../../types/columns.ts';
 import type { Label } from '../../types/marks.ts';
 import { type ColumnSource, getChip } from './columnParts.ts';
 
-/** What a server did in one column, and what it should have done. */
+/**
+ * A broken protocol rule as the *Ballots* view shows it: what the server on `lane` did (`deed`),
+ * what it should have done (`duty`), and in which column.
+ */
 interface Breach {
   readonly lane: number;
   readonly deed: string;
@@ -35,7 +38,10 @@ interface Departure {
   readonly server: Address;
   readonly slot: number | null;
   readonly property: string;
-  /** Null for a lapse that breaks no rule by itself. */
+  /**
+   * The violation of a rule at this event. It is null if the event is blamed for a later wrong
+   * outcome but breaks no rule by itself.
+   */
   readonly violation: Violation | null;
 }
 
@@ -133,7 +139,10 @@ function findShortQuorum(phase: BallotPhase, step: number): Breach | null {
   return { lane: ballot.proposer, deed, duty: `should await ${majority}`, isIn: isColumnOf(phase) };
 }
 
-/** Marks the server whose reply a proposer counted twice, or the proposer if it counted a reply that was never given. */
+/**
+ * Finds a miscounted quorum in this phase. It blames the server whose reply the proposer counted
+ * twice, or the proposer if it counted a reply that was never given.
+ */
 function findMiscount(phase: BallotPhase, { because, proof }: Violation): Breach | null {
   const { counted = [] } = getComparison(because).now;
   const [quorum] = proof.quorums;
@@ -161,7 +170,10 @@ function findIgnoredVote(source: ColumnSource, phase: BallotPhase, step: number)
   };
 }
 
-/** Marks an acceptor's lapse for which there are no words of its own. */
+/**
+ * Puts the generic warning "the bug acts" on an acceptor's box, if this column shows the event that
+ * is blamed for a violation. It is used when there is no specific text for the bug.
+ */
 function markBug(column: Column, { step, server, bugs }: Lapse): Column {
   const lapsed = column.marks.find(
     ({ lane, own, request }) => lane === server && (own?.step ?? request?.end.step) === step,
@@ -180,7 +192,10 @@ function markBug(column: Column, { step, server, bugs }: Lapse): Column {
   return { ...column, marks, importance: 'pointed' };
 }
 
-/** A proposer that is no acceptor has no mark until it is blamed. */
+/**
+ * Returns the column with a warning in the box of the server that broke a rule. A box is added if
+ * the server has none, as for a proposer that is not an acceptor.
+ */
 function blame(column: Column, { lane, deed, duty }: Breach): Column {
   const blamed: ColumnMark = {
     ...(column.marks.find((mark) => mark.lane === lane) ?? { lane, kind: 'proposed' }),

@@ -19,7 +19,10 @@ import {
   getSquare,
 } from './columnParts.ts';
 
-/** A longer catch-up is shown by its first and last slots. */
+/**
+ * The maximum number of slots that a catch-up column shows as numbered squares. A longer catch-up
+ * shows only its first and last slots.
+ */
 const MAX_SQUARES = 6;
 
 export function getCatchUpColumn(source: ColumnSource, entry: CatchUpEntry): Column {
@@ -78,7 +81,10 @@ export function getCatchUpColumn(source: ColumnSource, entry: CatchUpEntry): Col
   return { ...column, heading: [loss, [{ text: heading }]], proposer: first.server };
 }
 
-/** Whether a new leader has learned old decisions from the votes for its own proposals. Its followers may share the entry. */
+/**
+ * Whether a new leader learned these old decisions from the votes for its own proposals. The entry
+ * may also contain its followers' decisions.
+ */
 export function isProposedAgain(
   { trace, snapshot }: ColumnSource,
   { decisions }: CatchUpEntry,
@@ -91,7 +97,10 @@ export function isProposedAgain(
   });
 }
 
-/** A server that lacks a slot which all others have forgotten will never catch up, whatever else it learns. */
+/**
+ * Whether this decision helps a lagging server to catch up. It is false if the server lacks a slot
+ * that all others have forgotten, because it can then never catch up.
+ */
 const makesUpForLag = ({ trace, snapshot }: ColumnSource, decision: DecisionEvent): boolean =>
   findLagOf(trace, decision) !== null && findLostSlot(snapshot, decision.server) === null;
 
@@ -107,7 +116,10 @@ function describeSlots({ terms }: ColumnSource, decisions: readonly DecisionEven
   return `${terms.position}${slots.length > 1 ? 's' : ''} ${formatList(slots.map(String))}`;
 }
 
-/** Says which other servers the decisions came from. Empty if the learners have found them by themselves. */
+/**
+ * Returns the heading text that says which other servers the decisions came from, such as "from
+ * S1". It is empty if the learners found the decisions by themselves.
+ */
 function describeOrigin({ trace }: ColumnSource, decisions: readonly DecisionEvent[]): string[] {
   const senders = decisions.flatMap((decision) => {
     const { slot, causeId } = decision;

@@ -3,9 +3,11 @@ import type { Column, ColumnMark, ColumnsModel } from '../../types/columns.ts';
 import { listMessageIds } from './columnParts.ts';
 
 /**
- * Outlines the one column that the caption is about, or that has caused a violation.
- * That and any other with a cited message are folded last, and before them those of the caption's slot and server.
- * @param describedEvent decides if it begins a column, or if no cited message has a mark
+ * Outlines the one column that the caption is about, or that caused a violation. It also sets the
+ * order in which columns are hidden when space is short. The outlined column and those with a cited
+ * message are hidden last, and those of the caption's slot and server just before them.
+ * @param describedEvent the event that the caption describes. It determines the outlined column if
+ *   it begins a column, or if no cited message is shown in one.
  */
 export function withCitedColumns(
   model: ColumnsModel,

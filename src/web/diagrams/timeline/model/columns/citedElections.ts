@@ -10,7 +10,10 @@ import type { RunSource } from '#engine/narration/facts/recentEvents';
 import { describeMessage } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';
 
-/** The slot's contest, extended to the elections of the cited messages. Null if there is neither. */
+/**
+ * Returns the slot's contest (the ballots that competed for it), extended by the elections to which
+ * the cited messages belong. Returns null if there is neither a contest nor such an election.
+ */
 export function addCitedElections(
   source: RunSource,
   slot: number,

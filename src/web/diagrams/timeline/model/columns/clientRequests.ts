@@ -13,7 +13,10 @@ import type { Label, LabelPart } from '../../types/marks.ts';
 import type { TimelineSource } from '../arrows/timelineSource.ts';
 import { isTurningPoint } from './turningPoints.ts';
 
-/** The store shows a longer result. */
+/**
+ * The maximum length of a Get's result that is quoted under the columns. A longer result is shown
+ * only in the key/value store's panel.
+ */
 const MAX_RESULT_LENGTH = 8;
 
 const indexReplies = createAppendOnlyIndex(({ message, to }: TracedMessage) =>
@@ -26,7 +29,11 @@ export const listReplies = (
   { clerk, id }: Pick<ClerkCall, 'clerk' | 'id'>,
 ): readonly TracedMessage[] => getItemsAt(messages, indexReplies(messages).get(`${clerk} ${id}`));
 
-/** Puts answers under the columns. *Instances* has so many that only the cited ones stand there. */
+/**
+ * Adds the clients' requests to a column view, and writes each answer under the column that led to
+ * it. *Instances* has so many answers that it shows only those of the requests that are cited or
+ * being retried.
+ */
 export function withClients(
   source: TimelineSource,
   model: ColumnsModel,
@@ -62,9 +69,10 @@ const listDecidedCalls = ({ snapshot }: TimelineSource, { columns }: ColumnsMode
   });
 
 /**
- * An answer usually stands under the decision of its request. But a server answers only once it
- * knows all earlier slots too, so the answer stands under the last decision that it waited for.
- * Undefined if the client still waits, if a fault came first, or if that column has no place for it.
+ * Returns the column under which the answer to a client's call is written. This is usually the
+ * decision of its request. However, a server answers only once it knows all earlier slots, so it
+ * may be the last decision that the server waited for. Returns undefined if the client is still
+ * waiting, if a fault came in between, or if that column cannot show the answer.
  */
 function findAnswerColumn(
   { trace }: TimelineSource,
@@ -115,7 +123,10 @@ function describeAnswer(call: ClerkCall): Label {
     : [{ text: `${name} answered`, narrowText: `${name}: ok` }];
 }
 
-/** The latest request of each client that the caption cites, or that is still retrying. */
+/**
+ * Lists each client's latest request, if the caption cites one of the client's messages or the
+ * client is still retrying.
+ */
 function listShownCalls(
   { snapshot, trace }: TimelineSource,
   { citations }: Evidence,

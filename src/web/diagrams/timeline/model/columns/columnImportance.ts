@@ -16,7 +16,10 @@ import type { ColumnSource } from './columnParts.ts';
 
 type Rank = Pick<Column, 'importance' | 'noise'>;
 
-/** Such columns are folded from the oldest on. */
+/**
+ * The rank of a column without special importance. When space is short, such columns are hidden
+ * oldest first.
+ */
 const ORDINARY: Rank = { importance: undefined };
 const KEPT: Rank = { importance: 'kept' };
 
@@ -42,7 +45,10 @@ export function rankEntry(
   }
 }
 
-/** Whether a client's request has simply succeeded: without a rival, and without a hole to wait for. */
+/**
+ * Whether this decided slot holds a client's request that simply succeeded, with no rival and no
+ * hole to wait for.
+ */
 function isRoutineRequest(
   { slot, value, decisions }: DecidedEntry,
   entries: readonly HistoryEntry[],
@@ -61,13 +67,19 @@ function isRoutineRequest(
   return isRequest && !isContested && !waitsForNoOp && !decisions[0]?.isConflict;
 }
 
-/** Whether the servers have missed nothing, and have a column only because something else came first. */
+/**
+ * Whether the servers in this catch-up entry were never behind. Their decisions then have a
+ * separate column only because another event came in between.
+ */
 const isMerelyLate = (source: ColumnSource, entry: CatchUpEntry): boolean =>
   entry.lostValue === undefined &&
   !isProposedAgain(source, entry) &&
   entry.decisions.every((one) => findLagOf(source.trace, one) === null);
 
-/** A takeover is told by the election that won. One that the next replaces at once has changed nothing. */
+/**
+ * Ranks an election's column for hiding when space is short. The latest takeover is kept. An
+ * election that the next one replaces at once changed nothing, so it is hidden first.
+ */
 function rankElection(entry: StatusEntry, entries: readonly HistoryEntry[]): Rank {
   const isElection = (one: HistoryEntry | undefined): boolean =>
     one?.kind === 'status' && one.event.kind === 'lead';

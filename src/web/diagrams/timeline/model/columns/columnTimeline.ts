@@ -23,9 +23,12 @@ import { buildInstanceColumns, type InstanceOptions } from './instanceColumns.ts
 import { addMovedColumns } from './movedColumns.ts';
 import { addPreemptions } from './preemptions.ts';
 
-// The two pictures that consist of columns alone.
+// The two views that consist only of columns: *Instances* and *Ballots*.
 
-/** More than the widest window has room for. */
+/**
+ * The number of columns to build for the *Instances* view, which is more than the widest window can
+ * show.
+ */
 const MAX_COLUMNS_IN_VIEW = 48;
 
 export const toColumnSource = (source: TimelineSource): ColumnSource => ({
@@ -33,7 +36,9 @@ export const toColumnSource = (source: TimelineSource): ColumnSource => ({
   terms: getProtocolLabels(source.snapshot.protocol, source.vocabulary),
 });
 
-/** *Instances*: the whole run. */
+/**
+ * Builds the timeline's *Instances* view, which shows the whole run with one column for each slot.
+ */
 export function buildInstancesTimeline(
   source: TimelineSource,
   options: Omit<InstanceOptions, 'minEntries'> = {},
@@ -46,15 +51,27 @@ export function buildInstancesTimeline(
 }
 
 interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
-  /** Adds what a slide leaves to its caption: the slot, where its losers went, preemptions and broken rules. */
+  /**
+   * Whether to add what a slide leaves to its caption: the slot's name, the later slots that losing
+   * values moved to, preemptions and broken rules.
+   */
   readonly isWholeStory?: boolean;
-  /** Begins with the run's first election, instead of the first that the slot had to wait for. */
+  /**
+   * Whether the view begins with the run's first election, instead of the first election that the
+   * slot had to wait for.
+   */
   readonly showsElections?: boolean;
-  /** The ids of the messages that the caption rests on. Their elections are drawn too. */
+  /**
+   * The ids of the messages that the caption cites. The elections to which they belong are drawn
+   * too.
+   */
   readonly citedIds?: readonly number[];
 }
 
-/** *Ballots*: the phases of one slot. Until something is proposed there, the whole story has the latest elections. */
+/**
+ * Builds the timeline's *Ballots* view, which shows the phases of all ballots in one slot. With
+ * `isWholeStory`, it shows the latest elections until something is proposed in the slot.
+ */
 export function buildBallotsTimeline(
   source: TimelineSource,
   slot: number,
@@ -64,7 +81,7 @@ export function buildBallotsTimeline(
   const isInOtherSlot = (event: SlotEvent): boolean => 'slot' in event && event.slot !== slot;
   const isDecidedAlone =
     source.snapshot.world.nodes.length === 1 && listDecisions(source, slot).length > 0;
-  // In steady columns, the user may still click a message of any ballot.
+  // In *Be the network*, the user may still click a message of any ballot.
   const maxBallots = options.isSteady ? Infinity : MAX_BALLOTS_IN_VIEW + (options.pannedBy ?? 0);
   const recent = findContest(source, slot, 1, maxBallots);
   if (isDecidedAlone && !recent)
@@ -84,7 +101,10 @@ export function buildBallotsTimeline(
   return toTimeline(source, markBrokenRule(seen, contest, whole));
 }
 
-/** A contest is looked for only among recent events, so an old slot is shown as it was when it was decided. */
+/**
+ * Returns the run as it was at the end of the round that decided this slot. Ballots are searched
+ * for only among recent events, so an old slot has to be shown as it was then.
+ */
 function goBackToDecision(source: TimelineSource, slot: number): TimelineSource {
   const [decision] = listDecisions(source, slot);
   return decision ? goBackTo(source, findRoundEnd(source, slot, decision.eventIndex)) : source;

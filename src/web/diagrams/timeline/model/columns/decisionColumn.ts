@@ -22,7 +22,10 @@ import {
 } from './columnParts.ts';
 import type { DecisionsEntry, PhaseHistoryEntry } from './phaseHistory.ts';
 
-/** Null if a slide hides all its messages. */
+/**
+ * Builds the *Ballots* column in which servers learn the slot's value. Returns null if a slide
+ * hides all of the column's messages.
+ */
 export function getDecisionColumn(context: BallotContext, entry: DecisionsEntry): Column | null {
   const { terms, contest } = context;
   const { decisions } = entry;
@@ -62,9 +65,10 @@ export function getDecisionColumn(context: BallotContext, entry: DecisionsEntry)
 }
 
 /**
- * The messages of the one later sending from which all of the entry's servers have learned, such as
- * a resend after a repair. Empty if they learned otherwise, as from a copy, or if it began before
- * the previous entry that all lanes pass, since the column would then show it on the wrong side of a fault.
+ * If all servers in this entry learned the decision from one later broadcast, such as a resend
+ * after a repair, returns that broadcast's messages. Returns none if they learned it in another
+ * way, such as from a duplicate. It also returns none if the broadcast was sent before an earlier
+ * fault column, because it would be drawn on the wrong side of that fault.
  */
 function listCatchUpMessages(
   context: BallotContext,
@@ -85,7 +89,10 @@ function listCatchUpMessages(
   return listMessagesSentAt(trace, sentAt).filter(isOfSending);
 }
 
-/** Whether the server's latest vote was for another value, which would otherwise be the last mark on its lane. */
+/**
+ * Whether the deciding server's latest vote was for a different value. Without the decision's
+ * column, that vote would be the last thing shown on the server's lane.
+ */
 function replacesOtherVote({ entries }: BallotContext, decision: DecisionEvent): boolean {
   const isEarlierVote = (response: AcceptorResponse): boolean =>
     response.acceptor === decision.server &&
@@ -97,11 +104,17 @@ function replacesOtherVote({ entries }: BallotContext, decision: DecisionEvent):
   return latest !== undefined && latest.phase.ballot.proposal?.value !== decision.value;
 }
 
-/** A server that has learned the value some other way has no use for the announcement that it missed. */
+/**
+ * Keeps only the first box on each server's lane. If a server learned the value in another way, the
+ * announcement that it missed does not need to be shown.
+ */
 const keepFirstOnEachLane = (marks: readonly ColumnMark[]): ColumnMark[] =>
   marks.filter((mark) => marks.find(({ lane }) => lane === mark.lane) === mark);
 
-/** A server is either told the decision by a message, or finds it by counting the votes itself. */
+/**
+ * Returns the box that shows that a server learned the decision, either from a message or by
+ * counting the votes itself.
+ */
 function getLearnedMark(context: BallotContext, decision: DecisionEvent): ColumnMark {
   const { server: lane, value, causeId, eventIndex: step } = decision;
   const mark: ColumnMark = { lane, kind: 'learned', label: getDecidedLabel(context, value) };
@@ -116,7 +129,11 @@ function getLearnedMark(context: BallotContext, decision: DecisionEvent): Column
   };
 }
 
-/** The mark of an announcement that is in flight, was dropped, or tells its server in a later column. A crashed server's lane already says why it hears nothing. */
+/**
+ * Returns the box for a decision message that is in flight, was dropped, or arrives in a later
+ * column. Returns null if the receiver has crashed, because its lane already shows why it hears
+ * nothing.
+ */
 function getUndeliveredMark(
   context: BallotContext,
   announcement: TracedMessage,

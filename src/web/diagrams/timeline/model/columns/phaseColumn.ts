@@ -27,16 +27,26 @@ import {
   getPhaseTally,
 } from './phaseTally.ts';
 
-/** What a phase has achieved by the end of a column. */
+/**
+ * The footer of a phase's column, which says what the phase has achieved by the end of that column.
+ */
 interface PhaseResult {
-  /** Empty if an earlier column has already reached the majority. */
+  /**
+   * The footer's text. It is empty if an earlier column of the same phase has already reached the
+   * majority.
+   */
   readonly footer: Label;
   readonly briefFooter?: Label;
-  /** The closing caption rests on this result. */
+  /**
+   * Whether the run's final caption relies on this result, so that the column should stay visible.
+   */
   readonly isCited?: boolean;
 }
 
-/** Null if a slide hides all its messages. */
+/**
+ * Builds the *Ballots* column for one prepare or accept broadcast. Returns null if a slide hides
+ * all of its messages.
+ */
 export function getPhaseColumn(
   context: BallotContext,
   entry: PhaseEntry,
@@ -98,14 +108,21 @@ const formatName = (rows: readonly Label[]): string =>
     .filter(Boolean)
     .join(', ');
 
-/** An accept's line has the colour of its value. A prepare carries none. */
+/**
+ * Returns the style of a phase column's vertical line. An accept's line has the colour of its
+ * value, and a prepare's does not, because a prepare carries no value.
+ */
 function getLine(context: BallotContext, { kind, ballot }: BallotPhase): ColumnLine {
   const line: ColumnLine = { kind: 'solid', tone: PHASE_TONES[kind] };
   if (kind === 'prepare' || !ballot.proposal) return line;
   return { ...line, styleIndex: getChip(context, ballot.proposal.value).styleIndex ?? null };
 }
 
-/** What arrives after the decision does not explain it, so it must not fold the columns that do. */
+/**
+ * Classifies a column that explains nothing, so that it is hidden first when space is short. It is
+ * `election` for a superseded election, `message` for messages that arrive after the decision, and
+ * otherwise undefined.
+ */
 function findNoise(context: BallotContext, entry: PhaseEntry, position: number): Column['noise'] {
   const { phase, origin } = entry;
   if (isSupersededElection(context, phase.ballot)) return 'election';
@@ -121,7 +138,10 @@ function findNoise(context: BallotContext, entry: PhaseEntry, position: number):
   return isTooLate ? 'message' : undefined;
 }
 
-/** A phase with late responses has several columns. Each counts its own and those to its left. */
+/**
+ * Lists a phase's responses in the column at `position` and in the columns to its left. A phase has
+ * several columns if some responses arrive late.
+ */
 const listResponsesUpTo = (
   { entries }: BallotContext,
   phase: BallotPhase,
@@ -164,7 +184,7 @@ function describeResult(
     };
     return { footer: describeFailure(context, phaseSoFar, count), briefFooter: count };
   }
-  // In steady columns, each rejection names the higher ballot itself.
+  // In *Be the network*, each rejection names the higher ballot itself.
   return {
     footer: [{ text: `${formatBallot(higher)} is higher`, tone: 'fault' }],
     briefFooter: context.isSteady ? count : [{ text: 'too low', tone: 'fault' }],
@@ -178,7 +198,10 @@ const isFirstChoice = ({ contest }: BallotContext, { ballot }: BallotPhase): boo
       compareBallots(choice.ballot, ballot.ballot) === 0 && choice.value === ballot.proposal?.value,
   );
 
-/** The result of a phase 1 with a majority. An election has no column for its new leader, so the footer names it. */
+/**
+ * Returns the footer of a phase 1 that reached a majority. For an election, the footer names the
+ * new leader, which has no column of its own.
+ */
 function describePromises(context: BallotContext, phase: BallotPhase, tally: Tally): PhaseResult {
   // The winner's promises are why the ballots before it lost, unless a rejection shows that better.
   const followsOtherBallot = phase.ballot !== context.contest.ballots[0];
@@ -199,8 +222,9 @@ function describePromises(context: BallotContext, phase: BallotPhase, tally: Tal
 }
 
 /**
- * The result of a phase 2 with a majority.
- * @param scatteredVotes the votes, if they lie in several columns, so that the footer has to name the voters
+ * Returns the footer of a phase 2 that reached a majority, such as "★ chosen".
+ * @param scatteredVotes the votes if they are spread over several columns, in which case the footer
+ *   names the voters, and otherwise empty
  */
 function describeChoice(
   context: BallotContext,

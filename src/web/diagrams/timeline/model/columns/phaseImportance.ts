@@ -13,7 +13,10 @@ import type { BallotContext } from './ballotContext.ts';
 import type { PhaseEntry, PhaseHistoryEntry } from './phaseHistory.ts';
 import { findHigherBallot } from './phaseTally.ts';
 
-/** Two ballots take this many columns, which a reader can still take in at once. */
+/**
+ * A slot with at most this many phase columns, which is two full ballots, is easy to take in, so
+ * its successful prepares are not de-emphasized.
+ */
 const MAX_EQUAL_PHASES = 4;
 
 export function getPhaseImportance(
@@ -47,8 +50,9 @@ export function stopsLeader({ entries }: BallotContext, entry: PhaseEntry): bool
 }
 
 /**
- * When a leader fails, several servers may stand for election at once. A ballot that a higher one
- * replaced before it got a vote has changed nothing, and its accepts fold together with it.
+ * Whether this is a leader's ballot that a higher one replaced before it got any vote. That happens
+ * when several servers run for election at once. Such a ballot changed nothing, so its prepare and
+ * accept columns are hidden together.
  */
 export function isSupersededElection(context: BallotContext, ballot: ContestBallot): boolean {
   if (ballot.ownValue !== null) return false;
@@ -68,7 +72,10 @@ export function isSupersededElection(context: BallotContext, ballot: ContestBall
 export const hasEndedInPhase1 = ({ choices }: Contest, ballot: ContestBallot): boolean =>
   ballot.proposal === null && (ballot.supersededAt !== null || choices.length > 0);
 
-/** Whether, in a long contest, a phase 1 has simply succeeded: it has found no vote, stopped no rival and led to no choice. */
+/**
+ * Whether a phase 1 in a slot with many phases was uneventful: it succeeded, found no vote, caused
+ * no rejection of a rival, and did not get a value chosen.
+ */
 export function isUneventfulPrepare(
   { phaseCount, rejections, contest }: BallotContext,
   { kind, ballot, responses }: BallotPhase,
@@ -93,14 +100,20 @@ const hasAcceptInFlight = ({ entries }: BallotContext, ballot: ContestBallot): b
       entry.responses.some(({ result }) => result === 'inFlight'),
   );
 
-/** A value's first votes are what later promises report. */
+/**
+ * Whether this is the first phase 2 to propose its value. It matters because its votes are the ones
+ * that later promises report.
+ */
 function castsFirstVotes({ ballots, earlier }: Contest, { kind, ballot }: BallotPhase): boolean {
   const value = ballot.proposal?.value;
   if (kind !== 'accept' || value === NO_OP || earlier) return false;
   return ballots.find(({ proposal }) => proposal?.value === value) === ballot;
 }
 
-/** Whether a ballot chose the value, or cast the vote that the choosing or the latest ballot adopted. */
+/**
+ * Whether a ballot got the value chosen, or cast the vote that the choosing ballot adopted. If
+ * nothing is chosen yet, the latest ballot with a proposal takes the place of the choosing one.
+ */
 function isDecisive({ ballots, choices: [choice] }: Contest, { ballot }: ContestBallot): boolean {
   const chooser = ballots.find((one) => choice && compareBallots(one.ballot, choice.ballot) === 0);
   const adopter = chooser ?? ballots.findLast(({ proposal }) => proposal);
@@ -108,7 +121,10 @@ function isDecisive({ ballots, choices: [choice] }: Contest, { ballot }: Contest
   return decisive.some((one) => one !== undefined && compareBallots(one, ballot) === 0);
 }
 
-/** Whether a user's value first failed because too few acceptors answered, which its later ballots only repeat. */
+/**
+ * Whether this is the first ballot for a user's value, and it failed because too few acceptors
+ * answered. Later ballots for that value only repeat the failure.
+ */
 function isUnansweredFirstTry({ ballots, earlier }: Contest, ballot: ContestBallot): boolean {
   const { ownValue, supersededAt, messages } = ballot;
   const isUsersValue = ownValue !== null && ownValue !== NO_OP;
