@@ -13,25 +13,41 @@ import { findObjection, findUntoldDecision, isSettledBySolver } from './objectio
 import { type FoundPrelude, searchPrelude } from './searchPrelude.ts';
 import { parseCell } from './spelling.ts';
 
-/** Why a grid gives no run, and the cell to mark. */
+/**
+ * The reason why no run can be built for the log that the user typed into the grid, with the cell
+ * to highlight.
+ */
 export interface Refusal extends CellPlace {
-  /** `impossible` is proved for every Paxos, and `unsupported` for these servers. `notFound` proves nothing. */
+  /**
+   * The kind of obstacle:
+   * - `unreadable`: the cell's text cannot be parsed.
+   * - `impossible`: no correct Paxos can reach the log.
+   * - `unsupported`: Paxoscope's servers cannot reach it.
+   * - `notFound`: the search failed, which proves nothing.
+   */
   readonly kind: 'unreadable' | 'impossible' | 'unsupported' | 'notFound';
   readonly reason: string;
   readonly suggestion?: Suggestion;
 }
 
-/** A change to one cell, after which the log is known to build. */
+/** A change to one cell of the typed log, after which a run is known to exist for the log. */
 export interface Suggestion extends CellPlace {
   readonly cell: TypedCell;
   readonly description: string;
 }
 
 const MAX_PLANS = 200;
-/** The number of changes that are tried for a suggestion, and the number of plans for each. */
+/**
+ * Limits on the search for a suggested fix: the number of changes to try, and the number of plans
+ * (sequences of ballots) to try for each.
+ */
 const SUGGESTION_LIMITS = { changes: 40, plans: 12 };
 
-/** Yields often, so that the caller can keep the page responsive. */
+/**
+ * Finds a prelude (scripted steps before the run starts) that gives the servers the log that the
+ * user typed, or the reason why there is none. The generator yields often, so that the caller can
+ * keep the page responsive.
+ */
 export function* buildLog(
   typed: TypedLog,
   base: ClusterSettings,
@@ -60,7 +76,10 @@ function parseLog({ rows, crashed, successor }: TypedLog): WantedLog | Refusal {
   return { columns, crashed, successor: successor ?? null };
 }
 
-/** The refusal for the first slot that is proved to be out of reach, or null. */
+/**
+ * Returns the refusal for the first slot whose cells are provably unreachable, or null if there is
+ * no such slot.
+ */
 function findProof({ columns }: WantedLog): Refusal | null {
   for (const [column, cells] of columns.entries()) {
     const objection = findObjection(cells);
@@ -85,7 +104,10 @@ const describeMiss = ({ columns }: WantedLog): string =>
     ? 'Paxos allows this log, but no run of Paxoscope’s servers was found for it. The closest run differs in this cell.'
     : 'No run was found for this log, and the closest differs in this cell. If you type every ballot, Paxoscope can tell whether Paxos allows the log.';
 
-/** Tries changes to one cell, the smallest first, and of those the nearest to the refused cell. */
+/**
+ * Searches for a change to one cell that makes the log reachable. It tries the changes in the
+ * refused cell's slot first, and smaller changes before larger ones.
+ */
 function* findSuggestion(
   log: WantedLog,
   base: ClusterSettings,
@@ -113,9 +135,12 @@ function* findSuggestion(
 interface Change {
   readonly server: number;
   readonly cell: Cell | null;
-  /** The start of an instruction, which the cell's name completes. */
+  /**
+   * The start of an instruction to the user, such as "empty the cell at". The cell's name completes
+   * it.
+   */
   readonly action: string;
-  /** A smaller change keeps more of what the user typed. */
+  /** How drastic the change is. A smaller change keeps more of what the user typed. */
   readonly size: number;
 }
 

@@ -24,7 +24,10 @@ export interface DrivenEvent {
 
 export type Driver = ReturnType<typeof createDriver>;
 
-/** Runs the real servers with the clock stopped. A message arrives only when it is asked for, and any step can be taken back. */
+/**
+ * Creates a driver, which runs the real servers with the clock stopped. A message arrives only when
+ * the caller delivers it, and any step can be undone.
+ */
 export function createDriver(cluster: ClusterSettings) {
   const kernel = getClusterKernel(cluster);
   const history: DrivenEvent[] = [];
@@ -66,7 +69,7 @@ export function createDriver(cluster: ClusterSettings) {
       act({ type: 'crash', node });
       act({ type: 'restart', node });
     },
-    /** Runs `play`, and takes back its steps unless it returns true. */
+    /** Runs `play`, and undoes its steps unless it returns true. */
     attempt(play: () => boolean): boolean {
       const [before, { length }] = [world, history];
       if (play()) return true;

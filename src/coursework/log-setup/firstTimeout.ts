@@ -5,12 +5,16 @@ import { getProtocolOf } from '#protocols/registry/protocols';
 import type { Address } from '#simulator/address';
 import type { FoundPrelude } from './searchPrelude.ts';
 
-/** Long enough for a candidate's prepares to arrive, and for the picture to show whose timer ran out. */
+/**
+ * How much earlier than all others the chosen server must time out. This is long enough for its
+ * prepares to arrive, and for the timeline to show whose timer ran out.
+ */
 const HEAD_START_MICROS = 25_000;
 
 /**
- * Chooses a seed with which this server times out well before the others. Every server then waits
- * for its whole timeout, so the picture draws no wait that is shorter than the configured range.
+ * Chooses a random seed with which `successor` times out well before the other servers. No timer is
+ * fired early that way, so the timeline never shows a wait that is shorter than the configured
+ * range.
  */
 export function* withFirstTimeout(
   { cluster, prelude }: FoundPrelude,
@@ -23,7 +27,11 @@ export function* withFirstTimeout(
   }
 }
 
-/** A prelude takes no time, so its servers' waits are those of a cluster that has just started. */
+/**
+ * Whether `successor` times out well before the other servers with these settings. This is tested
+ * on a cluster that has just started, which has the same timeouts because the steps that set up the
+ * log take no time.
+ */
 function timesOutFirst(cluster: ClusterSettings, successor: Address): boolean {
   const kernel = getClusterKernel(cluster);
   // Without links, no server hears of another's campaign, so each times out by itself.

@@ -29,7 +29,10 @@ function beginRound(driver: Driver, { slot, toValue }: Goal, ballot: Ballot, lab
   while (isBehind()) driver.fire(node, `retry ${slot}`);
 }
 
-/** Plays one ballot, whose accept reaches only the servers that need it. Returns false if it cannot carry the wanted value. */
+/**
+ * Plays one ballot in one instance, delivering its accept request only to the servers whose cells
+ * need that vote. Returns false if the ballot cannot carry the wanted value.
+ */
 export function playRound(driver: Driver, goal: Goal, { ballot, isEager }: Turn): boolean {
   const { slot, cells } = goal;
   const owner = ballot.server;
@@ -66,7 +69,10 @@ export function playRound(driver: Driver, goal: Goal, { ballot, isEager }: Turn)
   );
 }
 
-/** Lets the servers with a decided cell learn the value. This comes last, because a server that has decided begins no round. */
+/**
+ * Lets the servers whose cell is marked as decided learn the value. This must come last, because a
+ * server that has decided starts no further round.
+ */
 export function announceDecision(driver: Driver, { slot, cells }: Goal): void {
   const knowers = driver.servers.filter((server) => cells[server - 1]?.isDecided);
   for (const kind of ['accepted', 'decided', 'ack'])
@@ -74,8 +80,8 @@ export function announceDecision(driver: Driver, { slot, cells }: Goal): void {
 }
 
 /**
- * Removes the state that the grid does not show. A server restarts if it is still proposing in an
- * instance where its cell is empty, and each server applies what it has decided.
+ * Removes the server state that the typed log does not show. A server is restarted if it is still
+ * proposing in an instance where its cell is empty, and each server applies what it has decided.
  */
 export function settleProposers(driver: Driver, goals: readonly Goal[]): void {
   for (const server of driver.servers) {

@@ -9,7 +9,10 @@ import type { Address } from '#simulator/address';
 export interface Cell {
   /** The value as the log shows it, such as `a=1`. */
   readonly label: string;
-  /** The ballot in which the server last accepted the value. Null leaves the choice to the builder. */
+  /**
+   * The ballot in which the server last accepted the value. If it is null, the search for a run may
+   * choose any ballot.
+   */
   readonly ballot: Ballot | null;
   readonly isDecided: boolean;
 }
@@ -17,12 +20,15 @@ export interface Cell {
 /** One slot, with a cell for each server. Null is an empty cell. */
 export type Column = readonly (Cell | null)[];
 
-/** The state with which a run is to begin. */
+/** The log and cluster state with which the user wants a run to begin. */
 export interface WantedLog {
-  /** The slots, from the protocol's first on. */
+  /** One column of cells for each slot, starting with the protocol's first slot. */
   readonly columns: readonly Column[];
   readonly crashed: readonly Address[];
-  /** With a leader, the server that times out first. Null lets the last leader go on. */
+  /**
+   * In a protocol with a leader, the server that times out first and so takes over. If it is null,
+   * the last leader continues.
+   */
   readonly successor: Address | null;
 }
 

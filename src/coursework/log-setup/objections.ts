@@ -12,7 +12,10 @@ import { majoritySize } from '#protocols/shared/quorum';
 import { solve } from '../practice/solver.ts';
 import type { Cell, Column } from './log.ts';
 
-/** Why a slot cannot have its cells, and the server whose cell to mark. */
+/**
+ * The reason why the cells typed for a slot cannot be reached, and the server whose cell to
+ * highlight.
+ */
 export interface Objection {
   readonly server: number;
   readonly reason: string;
@@ -23,7 +26,10 @@ type Entry = Cell & { readonly server: number };
 const listEntries = (column: Column): Entry[] =>
   column.flatMap((cell, i) => (cell ? { ...cell, server: i + 1 } : []));
 
-/** Whether `findObjection` is complete for this column, so that Paxos can reach it if there is no objection. */
+/**
+ * Whether `findObjection` gives a definite answer for this slot's cells, so that Paxos can reach
+ * them if it finds no objection.
+ */
 export function isSettledBySolver(column: Column): boolean {
   const entries = listEntries(column);
   const hasOneValue = new Set(entries.map(({ label }) => label)).size <= 1;
@@ -31,7 +37,10 @@ export function isSettledBySolver(column: Column): boolean {
   return (hasOneValue && isLeftOpen) || entries.every((one) => one.ballot || one.isDecided);
 }
 
-/** Why no correct Paxos reaches the column, or null if no reason is known. */
+/**
+ * Returns the reason why no correct Paxos can reach this slot's cells, or null if no reason is
+ * known.
+ */
 export function findObjection(column: Column): Objection | null {
   const entries = listEntries(column);
   const majority = majoritySize(column.length);
@@ -81,8 +90,9 @@ export function findObjection(column: Column): Objection | null {
 }
 
 /**
- * Why these servers cannot reach a column that Paxos allows. Here the first server to decide is the
- * owner of a ballot in which a majority has voted, and which is higher than any with another value.
+ * Returns the reason why Paxoscope's servers cannot reach a slot's cells although Paxos allows
+ * them, or null. With these servers, the first to decide is always a ballot's owner. A majority
+ * must have voted in that ballot, and it must be higher than any ballot with another value.
  */
 export function findUntoldDecision(column: Column): Objection | null {
   const entries = listEntries(column);
@@ -106,7 +116,11 @@ export function findUntoldDecision(column: Column): Objection | null {
       };
 }
 
-/** Asks Practice's solver. A decided cell without a ballot counts as a vote in one last ballot, which changes no answer. */
+/**
+ * Asks the solver for practice problems whether these votes can occur, and returns an objection if
+ * not. A decided cell without a ballot counts as a vote in a final, highest ballot, which does not
+ * affect the answer.
+ */
 function askSolver(column: Column, entries: readonly Entry[]): Objection | null {
   const toNumber = ({ round, server }: Ballot): number => (round - 1) * column.length + server;
   const last =

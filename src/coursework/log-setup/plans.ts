@@ -11,29 +11,36 @@ import { type Cell, type Column, matchesCell } from './log.ts';
 export interface Goal {
   readonly slot: number;
   readonly cells: Column;
-  /** The value to propose for one of the cells' labels. */
+  /** Returns the value to propose for a cell's label, such as `a=1`. */
   toValue(label: string): Value;
 }
 
-/** One ballot of a plan. */
+/**
+ * One ballot of a plan, which is the sequence of ballots that is played to build the wanted log.
+ */
 export interface Turn {
   readonly ballot: Ballot;
-  /** The ballots that come after it. */
+  /** The ballots that come after this one in the plan. */
   readonly later: readonly Ballot[];
-  /** Whether the ballot also does the work that a later ballot could do. */
+  /**
+   * Whether this ballot also collects the votes and decisions that could be left to a later ballot.
+   */
   readonly isEager: boolean;
 }
 
 export const getDecidedLabel = ({ cells }: Goal): string | undefined =>
   cells.find((cell) => cell?.isDecided)?.label;
 
-/** The value that the cells show with this ballot, if any does. */
+/**
+ * Returns the value that the slot's wanted cells show with this ballot, if any cell has the ballot.
+ */
 export const getLabelAt = ({ cells }: Goal, ballot: Ballot): string | undefined =>
   cells.find((cell) => cell?.ballot && isSameBallot(cell.ballot, ballot))?.label;
 
 /**
- * The accepted values without a ballot that some server still lacks. The decided value and the
- * values that many servers hold come last, because no other value could follow them.
+ * Returns the values that some server has yet to accept, and for which the user gave no ballot. The
+ * decided value and the values that many servers hold come last, because no other value could be
+ * proposed after them.
  */
 export function listUnplacedLabels(driver: Driver, goal: Goal): readonly string[] {
   const { cells, slot } = goal;
@@ -49,7 +56,10 @@ export function listUnplacedLabels(driver: Driver, goal: Goal): readonly string[
   return [...new Set(labels)].sort((a, b) => getRank(a) - getRank(b));
 }
 
-/** The value that a ballot should propose in a slot, if its promises leave it the choice. */
+/**
+ * Returns the value that a ballot should propose in a slot, if its promises leave it free to
+ * choose.
+ */
 export function pickLabel(driver: Driver, goal: Goal, ballot: Ballot): string | undefined {
   const [next] = goal.cells
     .flatMap((cell) => (cell && compareBallots(cell.ballot, ballot) >= 0 ? cell : []))
@@ -73,7 +83,10 @@ export const showsVote = (cell: Cell | null | undefined, ballot: Ballot, label: 
 export const hidesVote = (cell: Cell | null | undefined, ballot: Ballot): boolean =>
   cell?.ballot ? compareBallots(cell.ballot, ballot) > 0 : cell?.isDecided === true;
 
-/** The smallest majorities. Those that include the ballot's owner come first, or alone if `needsOwner`. */
+/**
+ * Lists the smallest majorities, starting with those that include the ballot's owner. If
+ * `needsOwner` is true, only those are listed.
+ */
 export function listQuorums(
   { servers }: Driver,
   owner: Address,
@@ -91,7 +104,10 @@ export const listBallots = (goals: readonly Goal[]): readonly Ballot[] =>
     .sort(compareBallots)
     .filter((ballot, i, all) => !isSameBallot(ballot, all[i - 1] ?? null));
 
-/** Every plan that adds `count` ballots to the given ones. An added ballot is its owner's lowest in that place. */
+/**
+ * Yields every plan (an ascending list of ballots to play) that adds `count` ballots to the given
+ * ones. An added ballot is the lowest that its owner can use at that position.
+ */
 export function* listPlans(
   given: readonly Ballot[],
   count: number,

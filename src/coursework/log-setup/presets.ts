@@ -1,6 +1,9 @@
 import type { TypedCell, TypedLog } from '#engine/scenario/format/types';
 
-/** An example for the grid of *Set up a log*. Each is about a new leader, and so uses Multi-Paxos. */
+/**
+ * A ready-made example for the grid of the *Set up a log* dialog. Each is about a new leader, and
+ * so uses Multi-Paxos.
+ */
 export interface Preset {
   readonly title: string;
   readonly summary: string;
@@ -11,7 +14,7 @@ const HOLE: TypedCell = { text: '' };
 const accepted = (text: string): TypedCell => ({ text });
 const decided = (text: string): TypedCell => ({ text, decided: true });
 
-/** The first two are the examples of the CS 505 slides. */
+/** The examples that *Set up a log* offers. The first two come from the CS 505 lecture slides. */
 export const PRESETS: readonly Preset[] = [
   {
     title: 'Two holes',

@@ -22,13 +22,16 @@ import { type Goal, listBallots, listPlans, type Turn } from './plans.ts';
 import { parseRequest } from './spelling.ts';
 import { lacksLeadersVote, playTerm, settleLeader } from './withLeader.ts';
 
-/** A prelude, and the cluster that it is written for. */
+/**
+ * A prelude (the scripted steps that set up the log before the run starts), and the cluster
+ * settings that it is written for.
+ */
 export interface FoundPrelude {
   readonly cluster: ClusterSettings;
   readonly prelude: readonly Step[];
 }
 
-/** A search that failed, with the first cell that its closest plan missed. */
+/** The result of a failed search, with the first cell that its closest attempt got wrong. */
 interface Miss {
   readonly missed: CellPlace;
 }
@@ -36,9 +39,12 @@ interface Miss {
 const MAX_ADDED_BALLOTS = 3;
 
 /**
- * Yields after each plan, so that the caller can keep the page responsive. A prelude is returned only
- * if playing it, with all safety checks, gives exactly the wanted cells.
- * @param maxPlans limits the work by a count, so that every computer gives the same answer
+ * Searches for a prelude, which is a list of steps that leads real servers to the wanted log. A
+ * prelude is returned only if playing it, with all safety checks, gives exactly the wanted cells.
+ * The generator yields after each plan (sequence of ballots) that it tries, so that the caller can
+ * keep the page responsive.
+ * @param maxPlans the number of plans to try. A count is used instead of a time limit, so that
+ *   every computer gives the same answer.
  */
 export function* searchPrelude(
   log: WantedLog,
@@ -64,7 +70,10 @@ export function* searchPrelude(
     return played?.failure === null && listMisses(played.world, [...goals, slotAfter]).length === 0;
   }
 
-  /** Keeps the first plan that reaches the goals, and returns its ballots. Plans with fewer ballots come first. */
+  /**
+   * Tries sequences of ballots, the shortest first, until one produces the wanted cells. The steps
+   * of that sequence stay in the driver, and its ballots are returned.
+   */
   function* tryPlans(
     driver: Driver,
     some: readonly Goal[],
@@ -109,7 +118,8 @@ export function* searchPrelude(
     return true;
   }
 
-  // The sandbox's usual leader votes for all that it proposes. One that sends itself messages can lose them.
+  // By default, a leader votes for its own proposals by a direct call. Only a leader that sends
+  // itself messages can miss such a vote.
   const mayCallSelf = !hasLeader || !goals.some(lacksLeadersVote);
   for (const toSelf of ['call', 'message'] as const) {
     if (toSelf === 'call' ? !mayCallSelf : !hasLeader) continue;
@@ -130,11 +140,17 @@ export function* searchPrelude(
   return { missed };
 }
 
-/** A server is a likelier owner of an added ballot the more it has decided, and the fewer of its cells are empty. */
+/**
+ * Rates how likely a server is to own a ballot that the search adds. The score rises with the
+ * server's decided cells, and falls with its empty cells.
+ */
 const rateOwner = (server: Address, goals: readonly Goal[]): number =>
   sum(goals, ({ cells }) => Number(cells[server - 1]?.isDecided ?? -2));
 
-/** The goals up to the last used slot. Each request comes from a client of its own, so that none counts as a duplicate. */
+/**
+ * Returns the wanted cells of each slot, up to the last slot that is used. Each request gets a
+ * client of its own, so that none counts as a duplicate.
+ */
 function listGoals({ columns }: WantedLog, first: number): readonly Goal[] {
   let clerk = CLERK_ADDRESS_BASE + FORMER_CLERKS.first;
   const used = columns.slice(0, 1 + columns.findLastIndex((cells) => cells.some(Boolean)));
@@ -148,7 +164,9 @@ function listGoals({ columns }: WantedLog, first: number): readonly Goal[] {
   });
 }
 
-/** The driver's events as steps, or null if a scenario file cannot hold them. */
+/**
+ * Converts the driver's events to scenario steps. Returns null if a scenario file cannot hold them.
+ */
 function toPrelude({ history }: Driver): readonly Step[] | null {
   if (history.length > MAX_PRELUDE_STEPS) return null;
   const steps = history.map(({ event, before }) => eventToStep(event, before));

@@ -71,7 +71,7 @@ export function parseCell(
 export interface PastedRow {
   /** The server that the line names at its start, as in "S2: A, B". */
   readonly server: number | null;
-  /** The text of each cell. A hole has none. */
+  /** The text of each cell in the line. It is empty for a hole. */
   readonly cells: readonly string[];
 }
 

@@ -27,7 +27,11 @@ import {
 
 const CHECK_TIMER = 'heartbeatCheck';
 
-/** Times the owner out until it campaigns with this ballot. Only a restart makes it give up a round. */
+/**
+ * Fires the timeouts of the ballot's owner until it campaigns with this ballot, and returns whether
+ * that worked. An owner that is campaigning with a lower ballot is restarted, because only a
+ * restart makes it give up that ballot.
+ */
 function campaign(driver: Driver, ballot: Ballot): boolean {
   const node = ballot.server;
   for (;;) {
@@ -40,7 +44,10 @@ function campaign(driver: Driver, ballot: Ballot): boolean {
   }
 }
 
-/** Whether the server has decided only what its row shows, and has forgotten nothing. */
+/**
+ * Whether the server has decided only the slots that its row of the wanted log shows as decided,
+ * and has forgotten nothing.
+ */
 function knowsNoMore(driver: Driver, goals: readonly Goal[], server: Address): boolean {
   const state = driver.getState(server);
   return (
@@ -59,8 +66,10 @@ function getProposedLabel(driver: Driver, server: Address, slot: number): string
 }
 
 /**
- * Plays one term. Returns false if no majority elects the owner in a way that keeps the wanted cells possible.
- * @param callsSelf whether a leader votes for its own proposals at once, instead of sending itself messages
+ * Plays one leader's term, in which the ballot's owner is elected, proposes and decides. Returns
+ * false if no majority elects the owner in a way that keeps the wanted cells reachable.
+ * @param callsSelf whether a leader votes for its own proposals at once, instead of sending itself
+ *   messages
  */
 export function playTerm(
   driver: Driver,
@@ -93,7 +102,8 @@ export function playTerm(
     for (const from of quorum) driver.deliver('p1b', { from, ballot });
     const state = driver.getState(owner);
     if (!state || !isLeading(state) || !knowsNoMore(driver, goals, owner)) return false;
-    // A leader takes the slots in order, so it also proposes in those that nobody is to see.
+    // A leader fills the slots in order, so it also proposes in slots where no cell is to show the
+    // proposal.
     for (const [i, goal] of goals.slice(0, due.at(-1)?.slot ?? 0).entries())
       if (getProposedLabel(driver, owner, goal.slot) === null && !knows(owner, goal)) {
         const value = goal.toValue(labels[i] as string);
@@ -123,7 +133,8 @@ export function playTerm(
     const isWanted = due.includes(goal) || later.length === 0;
     for (const to of driver.servers) {
       const cell = cells[to - 1];
-      // A covered vote makes a majority, or keeps the next leader from taking the slot for a gap.
+      // A vote that is overwritten later may complete a majority, or keep the next leader from
+      // treating the slot as a hole.
       const isCovered = hidesVote(cell, ballot) && (decides || (isEager && cell?.label === label));
       if (!isCovered && !(isWanted && showsVote(cell, ballot, label))) continue;
       driver.deliver('p1a', { to, ballot });
@@ -143,7 +154,10 @@ export function playTerm(
   return true;
 }
 
-/** Delivers each heartbeat, of any term, from which a follower learns decisions that its row shows and no others. */
+/**
+ * Delivers each heartbeat in flight, from any leader, that makes a follower learn decisions which
+ * the wanted log shows for it, and no others.
+ */
 function teachFollowers(driver: Driver, goals: readonly Goal[]): void {
   for (const { id, from, to } of driver.findMessages('heartbeat').reverse()) {
     const count = (): number =>
@@ -161,7 +175,10 @@ function teachFollowers(driver: Driver, goals: readonly Goal[]): void {
   }
 }
 
-/** Whether some leader has passed over this slot, or has proposed in it without voting. A leader that calls itself cannot do either. */
+/**
+ * Whether the slot's cells imply that a leader skipped the slot, or proposed in it without voting.
+ * A leader that handles its own requests by a direct call cannot do either.
+ */
 export const lacksLeadersVote = ({ cells }: Goal): boolean =>
   !cells.some(Boolean) ||
   cells.some((cell) => {
@@ -171,8 +188,9 @@ export const lacksLeadersVote = ({ cells }: Goal): boolean =>
   });
 
 /**
- * Removes the state that the grid does not show. Every running server learns the last ballot, so at
- * most one leads. That leader restarts if it is to be replaced, or if no cell has one of its proposals.
+ * Removes the leader state that the typed log does not show. Every running server learns the last
+ * ballot, so at most one server leads. That leader is restarted if it is to be replaced, or if it
+ * has a proposal that appears in no cell.
  */
 export function settleLeader(
   driver: Driver,

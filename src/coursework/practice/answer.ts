@@ -5,24 +5,30 @@ import { findReason, type Reason } from './reasons.ts';
 import { type Solution, solve } from './solver.ts';
 import { formatTable, getHighestVote, getMajorities, type VoteTable } from './table.ts';
 
-/** What a new ballot proposes with promises from a majority. A null value is its own, any value. */
+/**
+ * What a new ballot proposes if it has promises from this majority. A null value means that it is
+ * free to propose its own value.
+ */
 export interface Proposal {
   readonly value: string | null;
   readonly majority: readonly number[];
 }
 
 export interface Answer extends Solution {
-  /** The history as the real machines played it. */
+  /** The steps of the solution's history, as played on the real state machines. */
   readonly frames: readonly Frame[];
-  /** The latest votes at the end of the history. */
+  /** Each acceptor's latest vote at the end of the history. */
   readonly votes: VoteTable;
-  /** One for each value that a ballot after the history could propose. */
+  /** One proposal for each value that a new ballot could propose after the history. */
   readonly proposals: readonly Proposal[];
-  /** Null if the table can occur. */
+  /** The reason why the table of votes cannot occur, or null if it can. */
   readonly reason: Reason | null;
 }
 
-/** Solves a table, and throws unless the real machines confirm the history. */
+/**
+ * Solves a "can this table of votes occur?" problem. It replays the solution's history on the real
+ * state machines, and throws if they do not confirm it.
+ */
 export function answerTable(table: VoteTable): Answer {
   const solution = solve(table);
   const { history, impossibleBallot } = solution;
@@ -40,7 +46,10 @@ export function answerTable(table: VoteTable): Answer {
   return { ...solution, frames, votes, proposals, reason };
 }
 
-/** For a table that can occur. A clause without a capital or a full stop. */
+/**
+ * Says whether a value is chosen in a table of votes that can occur. The result is a clause without
+ * a capital letter or a full stop.
+ */
 export function describeChosen({ chosenIn, history }: Solution): Phrase {
   const value = history.at(-1)?.value ?? '';
   if (chosenIn === 'all')

@@ -8,8 +8,9 @@ export interface ChangeRun {
 }
 
 /**
- * Plays a change's run for a table with one row per ballot. A ballot that is used twice gets a
- * second row: its replies and votes take their step's number, which is shown as "1 again".
+ * Plays the run that shows why a change to Paxos is unsafe, for display in a table with one row per
+ * ballot. A ballot that is used twice gets a second row. Its replies and votes there are renumbered
+ * to that row, which is labelled like "1 again".
  */
 export function playChange({ size = 3, run = [], bugId }: Change): ChangeRun {
   const sentAs = new Map<number, number>();

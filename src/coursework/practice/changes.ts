@@ -1,24 +1,30 @@
 import type { Request, Step } from './machines.ts';
 import { VALUE_NAMES } from './series.ts';
 
-/** A change to basic Paxos. It is unsafe only if two different values can be decided. */
+/**
+ * A change to basic Paxos that a practice problem asks the student to judge. It is unsafe only if
+ * two different values can be decided.
+ */
 export interface Change {
-  /** Part of the problem's link. */
+  /** The change's identifier, which is part of the link to the problem. */
   readonly id: string;
   readonly title: string;
-  /** Lines of pseudocode, each after a space, `-` or `+`. */
+  /** The change as lines of pseudocode, each prefixed with a space, `-` or `+`. */
   readonly diff: readonly string[];
   /** The number of acceptors, if not three. */
   readonly size?: number;
-  /** The bug switch that makes this change. It has a lesson. */
+  /** The id of the built-in bug that makes this change. That bug has a lesson. */
   readonly bugId?: string;
-  /** Ends in two different decisions. A safe change has none. */
+  /** A run that ends in two different decisions. A safe change has no such run. */
   readonly run?: readonly Step[];
   readonly why: string;
   readonly lesson: number;
 }
 
-/** Ballots 1, 2 and 3 belong to proposers of Ann, Bob and Cat. Servers count from 1. */
+/**
+ * Creates a builder for prepare or accept steps. Ballots 1, 2 and 3 belong to the proposers of the
+ * values Ann, Bob and Cat. Its server numbers count from 1.
+ */
 const send =
   (kind: 'prepare' | 'accept') =>
   (ballot: number, ...servers: number[]): Step & Request => ({

@@ -19,12 +19,15 @@ import type { TableVote } from './table.ts';
 // Basic Paxos's state machines, with whole-number ballots and proposers that are not acceptors.
 
 export interface Acceptor {
-  /** 0 before the first promise. */
+  /** The highest ballot that the acceptor has promised, or 0 before its first promise. */
   readonly promised: number;
   readonly vote: TableVote | null;
 }
 
-/** For a prepare, `value` is the proposer's own. */
+/**
+ * A prepare or accept request. In a prepare, `value` is the value that the proposer would like to
+ * propose.
+ */
 export interface Request extends TableVote {
   readonly kind: 'prepare' | 'accept';
 }
@@ -38,8 +41,8 @@ export interface Reply {
 }
 
 /**
- * A request reaches these acceptors and their replies come back, or they crash and restart. A
- * restart of no acceptor is the proposer's.
+ * One step of a practice run. Either a request reaches the acceptors in `to` and their replies come
+ * back, or those acceptors crash and restart. A restart with an empty `to` restarts the proposer.
  */
 export type Step = { readonly to: readonly number[] } & (
   | (Request & {
@@ -49,7 +52,7 @@ export type Step = { readonly to: readonly number[] } & (
   | { readonly kind: 'restart'; readonly ballot?: never }
 );
 
-/** A step and its outcome. */
+/** A step of a practice run, with its replies and the resulting state. */
 export interface Frame {
   readonly step: Step;
   readonly replies: readonly Reply[];
@@ -92,7 +95,10 @@ function startProposer(size: number, own: TableVote, role = proposerRole): Propo
   return role.step(createIdleProposer(PROPOSER, range(size), 1), event).state;
 }
 
-/** Rejections are dropped, since they only make a proposer give up. */
+/**
+ * Delivers the replies to a proposer, and returns its new state. Rejections are dropped, since they
+ * only make a proposer give up.
+ */
 const receive = (
   proposer: ProposerState,
   replies: readonly Reply[],
@@ -112,8 +118,10 @@ export const getProposal = (
 ): string | null => receive(startProposer(size, own), promises).context.value;
 
 /**
- * Each ballot has a fresh proposer, with the ballot before it on its disk. `bugId` names a bug of
- * basic Paxos to enable, which may make it send another ballot than its step's.
+ * Plays the steps on the real state machines, and returns the outcome of each step. Each ballot
+ * gets a fresh proposer, which has the previous ballot on its disk.
+ * @param bugId a bug of basic Paxos to enable. It may make a proposer send a different ballot than
+ *   its step names.
  */
 export function play(size: number, steps: readonly Step[], bugId?: string): Frame[] {
   const bugs = BASIC_BUGS.filter(({ id }) => id === bugId);

@@ -14,11 +14,14 @@ export const formatVote = (
   formatBallot: BallotFormat = String,
 ): string => `${value} at ${formatBallot(ballot)}`;
 
-/** "S1 accepts", "S1 and S2 accept". */
+/**
+ * Joins a list of acceptors with the matching form of a verb, as in "S1 accepts" or "S1 and S2
+ * accept".
+ */
 export const conjugate = (acceptors: readonly number[], verb: string): string =>
   `${formatAcceptors(acceptors)} ${verb}${acceptors.length === 1 ? 's' : ''}`;
 
-/** The highest vote that these acceptors report, and who reports it. */
+/** Returns a clause that gives the highest vote that these acceptors report, and who reports it. */
 export function describeHighestReport(
   votes: VoteTable,
   acceptors: readonly number[],
@@ -57,12 +60,14 @@ function describeFrame(
   return proposal === null ? heard : `${heard} The proposer ${verb} ${proposal}.`;
 }
 
-/** Consecutive frames of one ballot, told together. */
+/**
+ * A paragraph of a practice run's explanation, which describes the consecutive steps of one ballot.
+ */
 export interface Chapter {
   readonly ballot: number | undefined;
   readonly title: string;
   readonly text: Phrase;
-  /** How many frames have been played at its end. */
+  /** The number of steps that have been played at the end of this chapter. */
   readonly end: number;
 }
 

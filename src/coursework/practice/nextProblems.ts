@@ -23,28 +23,33 @@ export interface ProposerProblem {
 export interface LeaderProblem {
   readonly size: number;
   readonly ballot: number;
-  /** The promises of a majority, each with the same number of slots. */
+  /** The promises from a majority of acceptors. Each promise lists the same number of slots. */
   readonly logs: readonly LogPromise[];
 }
 
 export type NextProblem = AcceptorProblem | ProposerProblem | LeaderProblem;
 
-/** One for each colour of a value. */
+/** The names for commands in a problem. There are as many as there are colours for values. */
 export const COMMAND_NAMES: readonly string[] = ['A', 'B', 'C', 'D', 'E', 'F'];
 
 export interface Question {
   readonly label: string;
   readonly options: readonly string[];
   readonly right: string;
-  /** Explains this answer alone. */
+  /**
+   * An explanation of this question's answer, in addition to the explanation of the whole problem.
+   */
   readonly why?: string;
 }
 
-/** The right answers are those of the real machines. */
+/**
+ * The questions of a "What happens next?" problem, with their right answers, which come from
+ * running the real state machines.
+ */
 export interface Marking {
   readonly questions: readonly Question[];
   readonly explanation: string;
-  /** Equal for problems that differ only in their numbers and names. */
+  /** A key that is equal for problems that differ only in their numbers and names. */
   readonly shape: string;
 }
 

@@ -20,7 +20,10 @@ import { getTakeoverProposals } from './takeover.ts';
 
 type NextDraw = Draw<NextProblem>;
 
-/** A series repeats these roles. */
+/**
+ * The role that each "What happens next?" problem asks about. A series of problems cycles through
+ * this list, so every fifth problem is about a leader.
+ */
 const ROLES = ['acceptor', 'proposer', 'acceptor', 'proposer', 'leader'] as const;
 
 const ACCEPTOR_CASES = [
@@ -38,10 +41,16 @@ const PROPOSER_CASES = [
 ] as const;
 type ProposerCase = (typeof PROPOSER_CASES)[number];
 
-/** From here on, a proposer may also receive a promise that does not count. */
+/**
+ * The position in a series of problems from which a proposer may also receive a promise that does
+ * not count, because it is a duplicate or for an old ballot.
+ */
 const FIRST_TRAP_POSITION = 6;
 
-/** Each case comes once, and then twice more in one shuffle, which makes the order hard to guess. */
+/**
+ * Returns the case for the problem at `index`. All cases come once in random order, and then twice
+ * more in a single shuffle, which makes the order hard to guess.
+ */
 function deal<T>(cases: readonly T[], key: string, index: number): T {
   const deck = [cases, [...cases, ...cases]].flatMap((cards, part) =>
     cards
@@ -51,14 +60,18 @@ function deal<T>(cases: readonly T[], key: string, index: number): T {
   return deck[index % deck.length]?.card as T;
 }
 
-/** Whether another value has more of these votes than the highest vote's. */
+/** Whether some value has more of these votes than the value of the highest vote has. */
 function isHighestOutnumbered(reported: VoteTable): boolean {
   const votes = getVotes(reported);
   const count = (value?: string): number => votes.filter((vote) => vote.value === value).length;
   return getValues(votes).some((value) => count(value) > count(votes.at(-1)?.value));
 }
 
-/** Yes means that the request is granted. Released links depend on every draw. */
+/**
+ * Generates a random problem about an acceptor, or returns null if the result is unsuitable.
+ * `isYes` says whether the request is granted. Released links depend on every random number that
+ * this function uses.
+ */
 export function drawAcceptor({ position, isYes, int, shuffle }: NextDraw): AcceptorProblem | null {
   const [old = '', value = ''] = shuffle(VALUE_NAMES);
   const promised = int(2, 8);
@@ -100,7 +113,11 @@ function drawProposer(wanted: ProposerCase, draw: NextDraw): ProposerProblem | n
   return solve(table).impossibleBallot === null ? { size, own, promises } : null;
 }
 
-/** A leader always meets a hole, and a slot with two values. `round` counts its problems from 1. */
+/**
+ * Whether these reported votes make a suitable problem about a leader. There must always be a hole,
+ * and a slot with two values.
+ * @param round the number of this problem among the series' leader problems, counted from 1
+ */
 function suitsRound(round: number, slots: readonly TableVote[][]): boolean {
   const hasHole = slots.some((votes, i) => votes.length === 0 && slots[i + 1]?.length);
   const hasConflict = slots.some((votes) => votes.some(({ value }) => value !== votes[0]?.value));
@@ -109,7 +126,11 @@ function suitsRound(round: number, slots: readonly TableVote[][]): boolean {
   return round % 2 === 0 || slots.some(isHighestOutnumbered);
 }
 
-/** Lets earlier leaders take over and lose most of their messages, so these votes can occur. */
+/**
+ * Generates a random problem about a new leader, or returns null if the result is unsuitable. It
+ * simulates earlier leaders that take over and lose most of their messages, so the reported votes
+ * can really occur.
+ */
 function drawLeader({ position, int, shuffle }: NextDraw): LeaderProblem | null {
   const round = Math.ceil(position / ROLES.length);
   const size = round <= 2 ? 3 : 5;
@@ -132,7 +153,7 @@ function drawLeader({ position, int, shuffle }: NextDraw): LeaderProblem | null 
     .find((promises) => suitsRound(round, getSlotVotes(promises)));
   if (!heard) return null;
   const values = getValues(getSlotVotes(heard).flat());
-  // Shuffled, or the later letter would be the later vote.
+  // The names are shuffled, because otherwise the later letter would always be the later vote.
   const commands = shuffle(values.filter((value) => value !== NO_OP));
   if (commands.length > COMMAND_NAMES.length) return null;
   const rename = (vote: TableVote | null): TableVote | null =>
@@ -163,7 +184,7 @@ function drawNext(series: string, draw: NextDraw): NextProblem | null {
   return recent.some((other) => markNextProblem(other).shape === shape) ? null : problem;
 }
 
-/** The problem of the link `next2-SEED-POSITION`. */
+/** Generates the "What happens next?" problem whose id is `next2-SEED-POSITION`. */
 export function generateNextProblem(seed: number, position: number): NextProblem {
   const series = `next2 ${seed}`;
   return getFromSeries<NextProblem>(series, position, (draw) => drawNext(series, draw));

@@ -10,22 +10,28 @@ export const PROBLEM_KINDS = ['table', 'next', 'change'] as const;
 export type ProblemKind = (typeof PROBLEM_KINDS)[number];
 
 export type Problem = {
-  /** As in its link: `table-SEED-POSITION` (`table4-…` for a fixed size), `next2-SEED-POSITION` or `change-ID`. */
+  /**
+   * The problem's id, as used in its link: `table-SEED-POSITION` (`table4-…` for a fixed size),
+   * `next2-SEED-POSITION` or `change-ID`.
+   */
   readonly id: string;
-  /** Null at the end of the list of changes. */
+  /** The id of the following problem, or null at the end of the list of changes to Paxos. */
   readonly nextId: string | null;
-  /** From 1. */
+  /** The problem's position in its series, counted from 1. */
   readonly position: number;
 } & (
   | { readonly kind: 'table'; readonly table: VoteTable }
   | { readonly kind: 'next'; readonly situation: NextProblem }
-  // Null is the end of the list.
+  // A null change marks the end of the list.
   | { readonly kind: 'change'; readonly change: Change | null }
 );
 
 export const SEED_LIMIT = 1_000_000;
 
-/** The generator that a new series of "What happens next?" uses. Its predecessor is `next`. */
+/**
+ * The name of the generator for new series of "What happens next?" problems, which begins their
+ * ids. Older links use the generator `next`.
+ */
 const NEXT_GENERATOR = 'next2';
 
 const GENERATED_ID = /^(next2?|table([345])?)-(\d{1,6})-([1-9]\d?)$/;
@@ -40,7 +46,7 @@ export const getFirstProblemId = (kind: ProblemKind, seed: number, size?: number
     ? getChangeId(CHANGES[0])
     : `${kind === 'next' ? NEXT_GENERATOR : kind}${size ?? ''}-${seed}-1`;
 
-/** The parts of a generated problem's id. Null for any other text. */
+/** Parses the id of a generated problem. Returns null for any other text. */
 function parseId(
   id: string,
 ): { name: string; size: number; seed: number; position: number } | null {
@@ -51,7 +57,10 @@ function parseId(
   return { name, size, seed: Number(seed), position };
 }
 
-/** Equal for all ids of one problem, such as `table-4821-1` and `table3-4821-1`. */
+/**
+ * Returns a key that is equal for all ids of the same problem, such as `table-4821-1` and
+ * `table3-4821-1`.
+ */
 export function getProblemKey(id: string): string {
   const parts = parseId(id);
   if (!parts) return id;
@@ -59,7 +68,7 @@ export function getProblemKey(id: string): string {
   return `${name === 'table' ? name + size : name}-${seed}-${position}`;
 }
 
-/** Null if no problem has this id. */
+/** Returns the practice problem with this id, or null if there is none. */
 export function findProblem(id: string): Problem | null {
   if (id === END_OF_CHANGES)
     return { id, nextId: null, position: CHANGES.length + 1, kind: 'change', change: null };

@@ -10,7 +10,10 @@ export interface ProofTable {
   readonly history: readonly Step[];
   /** The ballot that the student leads. */
   readonly ballot: number;
-  /** The majorities that Next tries, before it reveals all. */
+  /**
+   * The example majorities that the *Next* button tries one by one, before it reveals all
+   * majorities.
+   */
   readonly examples: readonly (readonly number[])[];
 }
 
@@ -39,7 +42,10 @@ export const INDUCTION_TABLE: ProofTable = {
   ],
 };
 
-/** The induction table after one more ballot, whose leader also wanted another value. */
+/**
+ * The history of `INDUCTION_TABLE` followed by one more ballot, whose leader also wanted a value
+ * other than the chosen one.
+ */
 export const ARGUMENT_HISTORY: readonly Step[] = [
   ...INDUCTION_TABLE.history,
   ...runBallot(4, WANTED_VALUE, [1, 3, 4], [1, 3]),
@@ -76,11 +82,14 @@ export const listBallots = ({ history }: Pick<ProofTable, 'history'>): readonly 
 
 export interface ProofAttempt {
   readonly promises: readonly Reply[];
-  /** Null without a majority. */
+  /** The value that the ballot proposes, or null if it has no majority of promises. */
   readonly proposal: string | null;
 }
 
-/** What the real acceptors answer, and what the real proposer then proposes. */
+/**
+ * Sends the student's prepare to these acceptors. Returns what the real state machines answer, and
+ * what the proposer then proposes.
+ */
 export function askAcceptors({ history, ballot }: ProofTable, to: readonly number[]): ProofAttempt {
   const prepare: Step = { kind: 'prepare', ballot, value: WANTED_VALUE, to: to.toSorted() };
   const { replies, proposal } = play(PROOF_SIZE, [...history, prepare]).at(-1) as Frame;

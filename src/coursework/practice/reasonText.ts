@@ -3,7 +3,10 @@ import { formatAcceptor } from './narration.ts';
 import type { Attempt, CastVote, Conflict, Obstacle, Reason } from './reasons.ts';
 import { type BallotFormat, getBallots, getValues, getVotes, type VoteTable } from './table.ts';
 
-/** A clause without a capital or a full stop. */
+/**
+ * Summarizes why a table of votes cannot occur, as a clause without a capital letter or a full
+ * stop.
+ */
 export const describeReason = ({ ballot, values }: Reason, formatBallot: BallotFormat): string =>
   values.length > 1
     ? `one ballot has one value, but ballot ${formatBallot(ballot)} shows ${formatList(values)}`
@@ -15,7 +18,10 @@ const formatVoters = (votes: readonly CastVote[]): string =>
     'or',
   );
 
-/** What rules out each ballot between the latest carrier and the obstructed one. */
+/**
+ * Explains why the obstacle's value cannot have been proposed in any ballot between `latest` (the
+ * last ballot that can carry the value) and the impossible ballot.
+ */
 function describeBallotsBetween(
   table: VoteTable,
   { ballot, value, latest }: Obstacle,
@@ -67,7 +73,10 @@ function explainConflict(
   return [`${need}${early}`, places];
 }
 
-/** The argument, in short paragraphs. A conflict's attempts follow them. */
+/**
+ * Returns the proof that a table of votes cannot occur, in short paragraphs. For a `conflict`, the
+ * individual cases are shown after them; see `describeAttempt`.
+ */
 export function explainReason(
   table: VoteTable,
   reason: Reason,

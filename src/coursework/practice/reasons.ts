@@ -8,32 +8,56 @@ export interface CastVote extends TableVote {
   readonly acceptor: number;
 }
 
-/** Why a ballot cannot propose a value. */
+/**
+ * The evidence that a ballot cannot propose a value: every majority would report a higher vote for
+ * another value.
+ */
 export interface Obstacle extends TableVote {
   /** The latest earlier ballot that can carry the value; 0 if none can. */
   readonly latest: number;
-  /** Votes between that ballot and this one, each its acceptor's highest. Every majority has one. */
+  /**
+   * The votes cast between ballot `latest` and this ballot, each of them its acceptor's highest.
+   * Every majority includes one of them.
+   */
   readonly higher: readonly CastVote[];
 }
 
-/** One place for a hidden vote, and the ballot that it makes impossible. */
+/**
+ * One case of a proof: a possible hidden vote (one that its acceptor later overwrote, so that the
+ * table does not show it), and the ballot that this vote makes impossible.
+ */
 export interface Attempt {
   readonly hidden: CastVote;
   readonly obstacle: Obstacle;
-  /** Whether the obstructed ballot can only get its own value from the hidden vote's ballot. */
+  /**
+   * Whether the impossible ballot could get its value only from the ballot that the hidden vote
+   * uses, so that two values need the same ballot.
+   */
   readonly isContested: boolean;
 }
 
 export interface Conflict {
-  /** The vote whose value must come from a hidden vote. */
+  /**
+   * The vote in the table whose value can only have been adopted from a hidden vote, which is one
+   * that its acceptor later overwrote.
+   */
   readonly needy: TableVote;
-  /** One such vote lies below this ballot, which is the needy one or an earlier one. */
+  /**
+   * The ballot below which the hidden vote must have been cast. It is the ballot of `needy`, or an
+   * earlier one.
+   */
   readonly before: number;
-  /** Every place for it, the latest first. */
+  /**
+   * Every possible ballot and acceptor for the hidden vote, the latest first, each with the ballot
+   * that it makes impossible.
+   */
   readonly attempts: readonly Attempt[];
 }
 
-/** Why no history matches a table up to `ballot`, which shows `values`. */
+/**
+ * The reason why no run of Paxos matches a table of votes up to `ballot`. `values` are the values
+ * that the table shows for that ballot.
+ */
 export type Reason = { readonly ballot: number; readonly values: readonly string[] } & (
   | { readonly kind: 'two-values' }
   | { readonly kind: 'no-earlier-ballot' | 'outranked'; readonly obstacle: Obstacle }
@@ -41,7 +65,10 @@ export type Reason = { readonly ballot: number; readonly values: readonly string
   | { readonly kind: 'searched' }
 );
 
-/** A longer list of cases is a search, not a reason. */
+/**
+ * The maximum number of cases in a proof. A longer list would be an exhaustive search rather than
+ * an explanation.
+ */
 const MAX_ATTEMPTS = 8;
 
 /** The votes that are known to have been cast, by ascending ballot. */
@@ -58,13 +85,19 @@ function getKnown(table: VoteTable, ...hidden: CastVote[]): Known {
 const getReports = ({ size, votes }: Known, ballot: number): (CastVote | undefined)[] =>
   range(size).map((i) => votes.filter((it) => it.acceptor === i && it.ballot < ballot).at(-1));
 
-/** Every majority reports a vote at least this high to `ballot`. 0 if one may report none. */
+/**
+ * Returns the highest ballot such that every majority reports a vote at least that high to
+ * `ballot`. Returns 0 if some majority may report no vote.
+ */
 const getFloor = (known: Known, ballot: number): number =>
   getReports(known, ballot)
     .map((vote) => vote?.ballot ?? 0)
     .sort((a, b) => a - b)[majoritySize(known.size) - 1] ?? 0;
 
-/** The ballots below `ballot` that show the value, or show none and might propose it. Ascending. */
+/**
+ * Returns the ballots below `ballot` that can carry the value, in ascending order. Each either has
+ * a known vote for the value, or has no known vote and might have proposed it.
+ */
 function getCarriers(known: Known, { ballot, value }: TableVote): number[] {
   const carriers: number[] = [];
   let floor = 0;
@@ -78,7 +111,11 @@ function getCarriers(known: Known, { ballot, value }: TableVote): number[] {
   return carriers;
 }
 
-/** The carriers whose vote can be the highest that a majority reports. Null if it may report none. */
+/**
+ * Returns the earlier ballots from which the vote's ballot could adopt its value, because a vote
+ * there can be the highest that a majority reports. Returns null if a majority may report no vote
+ * at all.
+ */
 function getSources(known: Known, vote: TableVote): number[] | null {
   const floor = getFloor(known, vote.ballot);
   return floor === 0 ? null : getCarriers(known, vote).filter((it) => it >= floor);
@@ -92,8 +129,9 @@ function findObstacle(known: Known, { ballot, value }: TableVote): Obstacle | nu
 }
 
 /**
- * Where the value of `needy` can hide below `before`; empty unless it has to. Following the value
- * back from report to report leads to such a vote, at an acceptor that has not yet voted again.
+ * Lists the possible hidden (later overwritten) votes below ballot `before` that could explain the
+ * value of `needy`. The list is empty if no hidden vote is needed. Tracing the value back from
+ * report to report must lead to such a vote, at an acceptor that had not yet voted again.
  */
 function getHidingPlaces(table: VoteTable, needy: TableVote, before: number): CastVote[] {
   const known = getKnown(table);
@@ -131,7 +169,10 @@ function findConflict(table: VoteTable, ballot: number): Conflict | null {
   return null;
 }
 
-/** The simplest reason why a ballot of the table is impossible. Only "searched" proves nothing. */
+/**
+ * Returns the simplest reason why a ballot of the table is impossible. Every kind of reason is a
+ * proof, except for 'searched', which relies on the solver.
+ */
 export function findReason(table: VoteTable, ballot: number): Reason {
   const values = getValues(getVotes(table).filter((vote) => vote.ballot === ballot));
   if (values.length > 1) return { kind: 'two-values', ballot, values };

@@ -6,9 +6,13 @@ import { markNextProblem, type NextProblem } from './nextProblems.ts';
 import { drawAcceptor } from './nextSeries.ts';
 import { type Draw, getFromSeries, VALUE_NAMES } from './series.ts';
 
-// The problems of the links `next-SEED-POSITION`, which must not change. No new series starts here.
+// This file generates the problems of the links `next-SEED-POSITION`, which are already shared and
+// must not change. New series do not use it.
 
-/** Yes means that a reported value must be proposed. */
+/**
+ * Generates a random problem about a proposer, or returns null if the result is unsuitable. `isYes`
+ * says whether the proposer must adopt a reported value.
+ */
 function drawProposer({ position, isYes, int, shuffle }: Draw<NextProblem>): NextProblem | null {
   const size = position <= 4 ? 3 : int(3, 5);
   const [value = '', ...others] = shuffle(VALUE_NAMES);

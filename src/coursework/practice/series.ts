@@ -3,14 +3,20 @@ import { keyedHash, randomIntBetween } from '#lib/random';
 export const SERIES_LENGTH = 30;
 export const VALUE_NAMES = ['Ann', 'Bob', 'Cat'] as const;
 
-/** One attempt at generating a problem. */
+/** The inputs and the random number source for one attempt at generating a practice problem. */
 export interface Draw<P> {
-  /** From 1. Later problems are harder. */
+  /** The problem's position in its series, counted from 1. Later problems are harder. */
   readonly position: number;
-  /** The answer that the problem must have. Every four problems have two of each. */
+  /**
+   * Whether the problem's answer must be yes. Each group of four problems has two with yes and two
+   * with no.
+   */
   readonly isYes: boolean;
   readonly earlier: readonly P[];
-  /** False after many attempts, when few problems are left and an easier one will do. */
+  /**
+   * Whether the generator should apply its strictest criteria. It becomes false after many failed
+   * attempts, when few problems are left and an easier one will do.
+   */
   readonly isStrict: boolean;
   int(low: number, high: number): number;
   shuffle<T>(items: readonly T[]): T[];
@@ -21,7 +27,11 @@ const ANSWER_PATTERNS = [0b0011, 0b0101, 0b0110, 0b1001, 0b1010, 0b1100];
 
 const generated = new Map<string, unknown[]>();
 
-/** A problem depends on those before it, so that it repeats none. `make` returns null to try again. */
+/**
+ * Returns the problem at a position in a series, generating and caching the earlier ones first.
+ * Each problem depends on those before it, so that it repeats none of them.
+ * @param make generates a problem, or returns null to try again
+ */
 export function getFromSeries<P>(
   series: string,
   position: number,

@@ -9,7 +9,10 @@ import {
   type VoteTable,
 } from './table.ts';
 
-/** One whole ballot. Any run of Paxos casts the same votes as a series of these, in order. */
+/**
+ * Both phases of one ballot: who promised, the proposed value and who voted. Any run of Paxos casts
+ * the same votes as some sequence of such rounds.
+ */
 export interface Round {
   readonly ballot: number;
   readonly promisers: readonly number[];
@@ -20,15 +23,24 @@ export interface Round {
 export interface Solution {
   /** The lowest ballot at which no history matches the table so far; null if the table can occur. */
   readonly impossibleBallot: number | null;
-  /** Has the fewest ballots, then the fewest votes. It stops before an impossible ballot. */
+  /**
+   * The matching history with the fewest ballots, and then the fewest votes. If the table cannot
+   * occur, it stops before the impossible ballot.
+   */
   readonly history: readonly Round[];
-  /** In how many of all such histories a value is chosen. It is the value of their last ballot. */
+  /**
+   * Whether a value is chosen in all, some or none of the histories that match the table. The
+   * chosen value is that of their last ballot.
+   */
   readonly chosenIn: 'all' | 'some' | 'none';
 }
 
 /** The best history so far that leads to one state of the search. */
 interface Node {
-  /** For each majority, the value of its highest vote, counted from 1. Nothing else affects later ballots. */
+  /**
+   * For each majority, the value that it forces a new ballot to propose, as an index from 1 into
+   * the table's values, or 0 for none. Nothing else affects later ballots.
+   */
   readonly forced: readonly number[];
   readonly isChosen: boolean;
   readonly cost: number;
@@ -38,12 +50,16 @@ interface Node {
 type Nodes = Map<number, Node>;
 
 const FREE = 0;
-/** More than the votes of any history, so that the number of ballots counts first. */
+/**
+ * The cost of one ballot in a history, where a vote costs 1. It exceeds the votes of any history,
+ * so that having fewer ballots always counts first.
+ */
 const BALLOT_COST = 1000;
 
 /**
- * Decides whether Paxos can reach a table, by following every history ballot by ballot. Only the
- * table's values are tried: leaving out the ballots of any other value changes no other proposal.
+ * Decides whether Paxos can reach a table of votes, by following every history ballot by ballot.
+ * Only the table's values are tried, because leaving out the ballots of any other value changes no
+ * other proposal.
  */
 export function solve(table: VoteTable): Solution {
   const majorities = getMajorities(table.length);
@@ -51,7 +67,10 @@ export function solve(table: VoteTable): Solution {
   const acceptorsWhere = (test: (latest: number) => boolean): number[] =>
     range(table.length).filter((acceptor) => test(table[acceptor]?.ballot ?? 0));
 
-  /** Runs `ballot` in every possible way after each of `from`. Returns what it improved in `into`. */
+  /**
+   * Runs `ballot` in every possible way after each search state in `from`, and stores the results
+   * in `into`. Returns the states that are new there or got a cheaper history.
+   */
   function runBallot(from: Nodes, into: Nodes, ballot: number, allowed: readonly string[]): Nodes {
     const required = acceptorsWhere((latest) => latest === ballot);
     const choices = getSubsets(acceptorsWhere((latest) => latest > ballot))
@@ -88,7 +107,8 @@ export function solve(table: VoteTable): Solution {
   let nodes: Nodes = new Map([[0, start]]);
   let previous = 0;
   for (const ballot of getBallots(table)) {
-    // The ballots of a gap are alike, so it ends early once one of them improves nothing.
+    // The unused ballots in a gap are interchangeable, so the loop ends once one of them improves
+    // nothing.
     let frontier = new Map(nodes);
     for (let hidden = previous + 1; hidden < ballot && frontier.size > 0; hidden++)
       frontier = runBallot(frontier, nodes, hidden, values);

@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { majoritySize } from '#protocols/shared/quorum';
 
-/** Ballots are whole numbers from 1, as in textbooks. */
+/** A vote in a practice problem's table. Its ballot is a whole number from 1, as in textbooks. */
 export interface TableVote {
   readonly ballot: number;
   readonly value: string;
@@ -21,12 +21,12 @@ export const formatTable = (table: VoteTable, formatBallot: BallotFormat = Strin
 export const getVotes = (table: VoteTable): TableVote[] =>
   table.filter((vote) => vote !== null).sort((a, b) => a.ballot - b.ballot);
 
-/** In the order of their first ballot. */
+/** Returns the distinct values in the table, in the order of their lowest ballots. */
 export const getValues = (table: VoteTable): string[] => [
   ...new Set(getVotes(table).map(({ value }) => value)),
 ];
 
-/** Ascending. */
+/** Returns the distinct ballots in the table, in ascending order. */
 export const getBallots = (table: VoteTable): number[] => [
   ...new Set(getVotes(table).map(({ ballot }) => ballot)),
 ];
@@ -34,7 +34,10 @@ export const getBallots = (table: VoteTable): number[] => [
 export const getSubsets = (items: readonly number[]): number[][] =>
   range(2 ** items.length).map((bits) => items.filter((_, i) => bits & (1 << i)));
 
-/** The smallest majorities. A larger one forces the same value as one of these. */
+/**
+ * Lists the smallest majorities of `size` acceptors. Larger ones are not needed, because each
+ * forces the same value as one of these.
+ */
 export const getMajorities = (size: number): number[][] =>
   getSubsets(range(size))
     .filter(({ length }) => length === majoritySize(size))

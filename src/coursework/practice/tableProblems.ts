@@ -3,10 +3,16 @@ import { type Draw, getFromSeries, VALUE_NAMES } from './series.ts';
 import { solve } from './solver.ts';
 import { getBallots, getValues, getVotes, type VoteTable } from './table.ts';
 
-/** From here on, most tables need a hidden vote to occur, or cannot occur although nothing is chosen. */
+/**
+ * The position in a series from which the problems are hard. Most of these tables either need a
+ * hidden (later overwritten) vote to occur, or cannot occur although nothing is chosen.
+ */
 export const FIRST_HARD_POSITION = 7;
 
-/** Equal for tables that differ only in the names of acceptors and values, and optionally in gaps. */
+/**
+ * Returns a key that is equal for tables that differ only in the names of acceptors and values.
+ * With `ignoresGaps`, the gaps between their ballots may differ too.
+ */
 export function getShape(table: VoteTable, ignoresGaps = false): string {
   const votes = getVotes(table);
   const ballots = ignoresGaps ? getBallots(table) : null;

@@ -32,7 +32,10 @@ const toReport = ({ from, votes }: LogPromise): PromiseReport => ({
   cleared: 0,
 });
 
-/** What a leader with a majority's promises proposes, from slot 1. Later slots stay free. */
+/**
+ * Returns what a new leader proposes in each slot from slot 1, given a majority's promises. Slots
+ * after the last reported vote stay free.
+ */
 export function getTakeoverProposals(promises: readonly LogPromise[]): SlotProposal[] {
   const log = { decided: emptyIntMap<string>(), executed: 0, cleared: 0 };
   const { open } = mergeReports(promises.map(toReport), log);

@@ -33,7 +33,7 @@ export interface AppendOperation extends Call {
 export interface CasOperation extends Call {
   readonly op: 'cas';
   readonly value: readonly [expected: string | null, wanted: string];
-  /** Whether it swapped, once it returned. */
+  /** Whether the compare-and-swap succeeded. It is set once the call has returned. */
   readonly result?: boolean;
 }
 
@@ -43,8 +43,8 @@ export type HistoryOperation = GetOperation | PutOperation | AppendOperation | C
 export interface LinearizationPoint {
   readonly operation: number;
   /**
-   * A time within the operation's interval at which it can have taken effect. Non-decreasing along
-   * the order.
+   * A time within the operation's interval at which it can have taken effect. These times never
+   * decrease along the linearization.
    */
   readonly at: number;
 }

@@ -6,8 +6,9 @@ import type { Protocol } from './protocol.ts';
 import type { ObservedStep } from './world.ts';
 
 /**
- * Records the facts that depend on how a protocol works. Votes, decisions and client calls are
- * recorded in the same way for all protocols. `node` is the server that took the step.
+ * Records the history variables that depend on how a protocol works. Votes, decisions and client
+ * calls are recorded in the same way for all protocols. In the methods, `node` is the server that
+ * took the step.
  */
 export interface FactRecorder {
   /** Records facts that do not belong to one slot. */

@@ -5,7 +5,9 @@ import type { HistoryVariables } from './historyVariables.ts';
 import type { Protocol } from './protocol.ts';
 import { getServerState, type ObservedStep, type ServerState } from './world.ts';
 
-/** For protocols in which a leader's ballot covers the whole log. */
+/**
+ * The recorder of history variables for protocols in which a leader's ballot covers the whole log.
+ */
 export const LEADER_FACT_RECORDER: FactRecorder = {
   recordServer,
   recordSlot(known, { after }, node, slot, protocol) {
@@ -82,7 +84,10 @@ function recordCampaign(
 const getCampaignBallot = (state: ServerState, protocol: Protocol): Ballot | null =>
   protocol.getCampaign(state)?.ballot ?? null;
 
-/** Ignores late promises for a ballot older than its owner's latest, since they have no effect. */
+/**
+ * Adds the acceptor to those that promised a server's latest campaign ballot. A late promise for an
+ * older ballot is ignored, since it has no effect.
+ */
 function recordPromise(
   facts: HistoryVariables,
   ballot: Ballot | null,

@@ -8,12 +8,12 @@ export type OptionDefinitions<Options> = {
 export interface OptionDefinition<T = unknown> {
   /** The value in files that omit the option. Changing it would change existing runs. */
   readonly default: T;
-  /** For the published JSON schema. */
+  /** The option's description in the published JSON schema. */
   readonly description: string;
   createSchema(builders: SchemaBuilders): v.GenericSchema<T>;
 }
 
-/** Schemas with the scenario format's limits and error messages. */
+/** Builds validation schemas that have the scenario format's limits and error messages. */
 export interface SchemaBuilders {
   wholeNumber(min: number, max: number): v.GenericSchema<number>;
   /** An object with an optional list of server names under each key. */

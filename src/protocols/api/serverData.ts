@@ -9,7 +9,10 @@ export function getServerData({ state, disk }: SimNode<ServerState>): ServerData
   return state ?? readDiskData(disk);
 }
 
-/** With a key/value service, the Paxos data is stored under `peer`. */
+/**
+ * Returns the Paxos data on a server's disk. If the server has a key/value service, that data is
+ * stored under `peer`.
+ */
 export function readDiskData(disk: Json): ServerData | null {
   const saved = disk as unknown as ServerData | { readonly peer: ServerData } | null;
   return saved && 'peer' in saved ? saved.peer : saved;

@@ -14,7 +14,7 @@ type Intersection<U> = (U extends unknown ? (member: U) => void : never) extends
 export type ProtocolOptions = Intersection<ProtocolTypes[ProtocolName]['options']>;
 
 export interface NetworkSettings {
-  /** Minimum and maximum, in milliseconds. */
+  /** The minimum and maximum delay of a message, in milliseconds. */
   readonly delay: readonly [number, number];
   readonly loss: number;
   readonly replyLoss: number;

@@ -11,7 +11,9 @@ import { explainRule } from './ruleFacts.ts';
 
 type Effects = Effect<BasicMessage>[];
 
-/** Records the Done values in a message, then garbage-collects what they allow. */
+/**
+ * Records the Done values in a message, and then garbage-collects the instances below the new Min.
+ */
 export function receiveDone(
   rules: PeerRules,
   before: Peer,
@@ -44,8 +46,9 @@ function withDone(
 }
 
 /**
- * Never updates this server's own Done: after losing its disk, its application may need everything
- * again.
+ * Raises the known Done of every other server to `seq`, which the sender knows all servers to have
+ * reached. This server's own Done is never raised, because after losing its disk, its application
+ * may need every instance again.
  */
 function withAllDone({ self, servers }: Peer, done: DoneValues, seq: number): DoneValues {
   const isHigher = (known: number, i: number) => known < seq && servers[i] !== self;

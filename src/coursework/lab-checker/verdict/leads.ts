@@ -1,4 +1,4 @@
-// Lines that violate no property, but that can explain why a test fails.
+// This file finds log lines that violate no property, but that can explain why a test fails.
 
 import { majoritySize } from '#protocols/shared/quorum';
 import type { Address } from '#simulator/address';
@@ -40,7 +40,7 @@ type SlotStep = ImportedStep & { readonly position: number };
 const listSteps = ({ steps }: ImportedTrace, ...acts: ImportedStep['act'][]): SlotStep[] =>
   steps.filter((step): step is SlotStep => step.position !== null && acts.includes(step.act));
 
-/** The peers whose decisions would all be in the log. */
+/** Returns the peers whose decisions, if they made any, would all be in the log. */
 function listLearners(trace: ImportedTrace): readonly Address[] {
   const deciders = new Set(listSteps(trace, 'decide').map(({ peer }) => peer));
   if (deciders.size === 0) return [];
@@ -52,7 +52,10 @@ function listLearners(trace: ImportedTrace): readonly Address[] {
   return trace.names.map((_, i) => i + 1).filter((peer) => doAllLog || writers.has(peer));
 }
 
-/** The first deletion of a slot that some peer cannot be done with, because it has decided nothing that high. */
+/**
+ * Returns a note on the first slot that a peer deletes too early. That is so if some peer has
+ * decided neither that slot nor a later one, and so cannot have called Done for it.
+ */
 function findEarlyForgetting(trace: ImportedTrace): Lead | null {
   const learners = listLearners(trace);
   const steps = listSteps(trace, 'decide', 'decided', 'forget');
@@ -84,8 +87,8 @@ function listDecidedSlots(step: ImportedStep): readonly number[] {
 }
 
 /**
- * The first decision in a DSLabs log that has too few votes. Such a log has every message, so only
- * the leader's vote for its own proposal can be missing, and that vote is assumed.
+ * Returns a note on the first decision in a DSLabs log that has too few votes. Such a log has every
+ * message, so only the leader's vote for its own proposal can be missing, and that vote is assumed.
  */
 function findUnvotedDecision(trace: ImportedTrace): Lead | null {
   const { steps, voters, hasAllMessages, shows } = trace;
@@ -116,7 +119,10 @@ function findUnvotedDecision(trace: ImportedTrace): Lead | null {
   return null;
 }
 
-/** A running peer that never decided a chosen slot. One that has started that slot comes first, since a test waits for it. */
+/**
+ * Returns a note on a running peer that never decided a chosen slot. A peer that has itself started
+ * that slot is preferred, since a test waits for its decision.
+ */
 function findUndecidedPeer({ trace, checkResult }: CheckedRun): Lead | null {
   const getKey = ({ peer, position }: Pick<SlotStep, 'peer' | 'position'>) => `${peer} ${position}`;
   const finished = new Set(listSteps(trace, 'decide', 'forget').map(getKey));
@@ -140,7 +146,10 @@ function findUndecidedPeer({ trace, checkResult }: CheckedRun): Lead | null {
   };
 }
 
-/** The lowest slot that was begun and that nobody decided, if a later slot is decided. */
+/**
+ * Returns a note on the lowest slot that was begun but that nobody decided, if a later slot is
+ * decided.
+ */
 function findHole(trace: ImportedTrace): Lead | null {
   const closed = new Set(listSteps(trace, 'decide', 'decided', 'forget').map((it) => it.position));
   const [hole] = listSteps(trace, 'start', 'prepare', 'promise', 'accept', 'accepted')

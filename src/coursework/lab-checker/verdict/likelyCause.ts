@@ -21,7 +21,7 @@ import { findSuspectHandler } from './suspectHandlers.ts';
 import { describeTypeDifference } from './typeDifference.ts';
 import type { CheckedRun } from './verdictText.ts';
 
-/** A mistake that the lines around a violation point to. */
+/** The mistake in the student's code that the log lines around a violation suggest. */
 export interface LikelyCause {
   readonly code:
     | 'forgetting'
@@ -34,7 +34,7 @@ export interface LikelyCause {
     | 'missing-vote'
     | 'value-type'
     | 'sequence-number';
-  /** The mistake and its cure, in a few sentences. */
+  /** A few sentences that describe the mistake and how to fix it. */
   readonly text: string;
 }
 
@@ -83,7 +83,7 @@ interface Context {
   readonly trace: ImportedTrace;
   readonly logsForgetting: boolean;
   readonly violation: ImportedViolation;
-  /** The offending step, and those before it. */
+  /** The step that violates the property. */
   readonly step: ImportedStep;
   readonly earlier: readonly ImportedStep[];
 }
@@ -109,11 +109,14 @@ function findChangedType(
 const REFUSE_FORGOTTEN = 'Refuse requests for instances below Min().';
 export const DELETE_LATE = 'Delete an instance only below Min(), once every peer is done with it.';
 
-/** A promise that still has its value comes from a peer that has not forgotten the instance. */
+/** Whether a promise reports a value. If it does, its peer has not forgotten the instance. */
 const carriesValue = ({ votes, valueWithoutBallot }: ImportedStep): boolean =>
   valueWithoutBallot !== undefined || (votes?.length ?? 0) > 0;
 
-/** The late vote or the decision after which an acceptor reports its value with a lower ballot. */
+/**
+ * For an acceptor that reports its vote with too low a ballot, finds the step that probably lowered
+ * the ballot: a late vote, or a decision.
+ */
 function findLoweringStep(
   { steps }: ImportedTrace,
   violation: ImportedViolation,
@@ -145,7 +148,10 @@ function describeLoweredVote({ trace, violation, step }: Context): LikelyCause |
   return { code: 'vote-ballot', text };
 }
 
-/** A promise reports the value that was accepted, but still the initial ballot. */
+/**
+ * Detects a promise that reports the accepted value, but with the initial ballot or none. That
+ * suggests that the acceptor does not store the ballot of its vote.
+ */
 function findMissingVoteBallot({ trace, violation, step, earlier }: Context): LikelyCause | null {
   const vote = earlier.find(({ line }) => line === violation.because[0]);
   if (violation.property !== 'SD-no-invention' || !vote?.ballot || isRoundZeroBallot(vote.ballot))
@@ -162,7 +168,10 @@ function findMissingVoteBallot({ trace, violation, step, earlier }: Context): Li
   };
 }
 
-/** A peer took part in the instance after it had forgotten it. */
+/**
+ * Detects a peer that answered a request for the violated instance after logging that it had
+ * forgotten the instance.
+ */
 function findLoggedForgetting({ trace, violation, step, earlier }: Context): LikelyCause | null {
   const forgotten = new Map<Address, ImportedStep>();
   for (const it of [...earlier, step]) {
@@ -177,7 +186,11 @@ function findLoggedForgetting({ trace, violation, step, earlier }: Context): Lik
   return null;
 }
 
-/** Refusing requests below Min() does not help a peer that deletes an instance above it. */
+/**
+ * Returns the advice for a peer that answered a request after deleting the instance. If the
+ * deletion came too early, the advice begins with that, because refusing requests below Min() does
+ * not help a peer that deletes an instance above Min().
+ */
 function describeForgetting(trace: ImportedTrace, deletion: ImportedStep): string {
   const answered = `${getPeerName(trace, deletion.peer)} answered a request${formatSlotSuffix(trace, deletion.position)} after it had forgotten its state there ${citeLines(trace, deletion.line)}`;
   const undecided = listUndecidedPeers(trace, deletion);
@@ -185,7 +198,10 @@ function describeForgetting(trace: ImportedTrace, deletion: ImportedStep): strin
   return `${answered}, too early: ${formatPeerNames(trace, undecided)} had not decided. ${DELETE_LATE} ${REFUSE_FORGOTTEN}`;
 }
 
-/** The peers that had decided neither a deleted instance nor a later one, for which they could have called Done. */
+/**
+ * Returns the peers that cannot have called Done for a deleted instance, because they had decided
+ * neither that instance nor a later one.
+ */
 function listUndecidedPeers(
   { steps, names, isMerged }: ImportedTrace,
   deletion: ImportedStep,
@@ -200,7 +216,10 @@ function listUndecidedPeers(
   return names.map((_, i) => i + 1).filter((peer) => earlier.every((it) => it.peer !== peer));
 }
 
-/** An acceptor has lost its vote in an instance that all peers may be done with. */
+/**
+ * Suggests garbage collection as the cause if an acceptor has lost its vote in an instance for
+ * which all peers may have called Done.
+ */
 function findLostVote(context: Context): LikelyCause | null {
   const { trace, violation, step, earlier } = context;
   const { slot } = violation;
@@ -216,7 +235,10 @@ function findLostVote(context: Context): LikelyCause | null {
   return hasVoted && mayAllBeDone ? suspectForgetting(context) : null;
 }
 
-/** An acceptor accepts below its promise in an old instance that it had decided. */
+/**
+ * Suggests garbage collection as the cause if an acceptor accepts a ballot below its promise in an
+ * old instance that it had decided.
+ */
 function findLostPromise(context: Context): LikelyCause | null {
   const { violation, step, earlier } = context;
   const { slot, property } = violation;
@@ -228,7 +250,10 @@ function findLostPromise(context: Context): LikelyCause | null {
   return hasDecided && isOld ? suspectForgetting(context) : null;
 }
 
-/** Returns null if the peer has crashed, or if the log would show that it had forgotten. */
+/**
+ * Returns the suggestion that the acceptor forgot the instance without logging that. Returns null
+ * if there is a better explanation, such as a crash, or if the log would have a `forget` line.
+ */
 function suspectForgetting({
   trace,
   logsForgetting,
@@ -274,7 +299,10 @@ function findNullValue({ trace, violation, step, earlier }: Context): LikelyCaus
   };
 }
 
-/** Two cited values are the same but for fields that Go's RPC leaves out. */
+/**
+ * Detects two values in a violation that differ only in lowercase fields, which Go's RPC library
+ * does not send.
+ */
 function findDroppedField({ violation, step, earlier }: Context): LikelyCause | null {
   const cited = [step, ...earlier.filter(({ line }) => violation.because.includes(line))];
   const values = cited
@@ -291,7 +319,10 @@ function findDroppedField({ violation, step, earlier }: Context): LikelyCause | 
   };
 }
 
-/** An acceptor goes below its promise after a reply or heartbeat with an old ballot. */
+/**
+ * For an acceptor that goes below its promise, finds a reply or heartbeat with an old ballot that
+ * it received beforehand, and that may have lowered the promise.
+ */
 function findStaleMessage(
   trace: ImportedTrace,
   violation: ImportedViolation,
@@ -328,8 +359,9 @@ function describeStaleMessage(
 }
 
 /**
- * The steps at which an acceptor may have lost the state that it contradicts: where it forgot the
- * slot, crashed or restarted, or else where it decided the slot.
+ * Returns the steps at which an acceptor may have lost the promise or vote that it later
+ * contradicts. These are where it forgot the slot, crashed or restarted, or else where it decided
+ * the slot.
  */
 export function findStateLosses(
   trace: ImportedTrace,
@@ -355,7 +387,10 @@ export function findStateLosses(
   return decision && !hasKeptVote ? [decision] : [];
 }
 
-/** The vote that an acceptor went below. It is cited only if no earlier promise was as high. */
+/**
+ * Returns the acceptor's own vote whose ballot it later went below, if the violation cites a vote.
+ * A vote is cited only if no earlier promise was as high.
+ */
 function findBindingVote({ violation, earlier }: Context): ImportedStep | undefined {
   if (!PROMISE_PROPERTIES.includes(violation.property)) return undefined;
   return earlier.find(({ line, act }) => line === violation.because[0] && act === 'accepted');
@@ -403,7 +438,10 @@ function describeStateLoss(context: Context): LikelyCause | null {
   return { code: 'lost-state', text: `${guard}${name} may have ${cause} ${line}. ${cure}` };
 }
 
-/** A promise for all slots that left out a vote, so that its ballot proposed against a chosen value. */
+/**
+ * Finds a promise for all slots that left out a vote, which then let its ballot propose a value
+ * other than the chosen one.
+ */
 function findSilentPromise(
   { protocol, steps }: ImportedTrace,
   { property, step, slot, because }: ImportedViolation,

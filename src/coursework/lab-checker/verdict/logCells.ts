@@ -4,13 +4,14 @@ import type { ImportedStep, ImportedTrace } from '../trace.ts';
 /** One peer's logged state for one instance or slot. */
 export interface ImportedLogCell {
   readonly state: 'promised' | 'proposed' | 'accepted' | 'decided' | 'forgotten';
-  /** The latest ballot promised or accepted, and the value accepted or decided. */
+  /** The latest ballot that the peer has promised or accepted in the slot. */
   readonly ballot: ImportedStep['ballot'];
   readonly value: string | null;
 }
 
 /**
- * The log after the steps up to and including index `until`, keyed by {@link getImportedCellKey}.
+ * Returns every peer's state in every slot after the steps up to and including index `until`. The
+ * result is keyed by {@link getImportedCellKey}.
  */
 export function getImportedLogCells(
   { steps }: ImportedTrace,

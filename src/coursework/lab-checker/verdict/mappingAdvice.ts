@@ -2,7 +2,8 @@ import { describePart, type Field, type UnknownField } from '../lines/fieldNames
 import { rateFit } from '../lines/fieldShapes.ts';
 import type { Obstacle } from '../lines/logEntries.ts';
 
-// Students copy a suggested line as it stands, so a field is suggested only if the log singles it out.
+// Students copy a suggested rule unchanged, so a field is suggested only if the log clearly
+// identifies it.
 
 const LOG_JSON = 'log JSON lines with a trace writer (see docs/importing-traces.md)';
 const PATTERNS = 'your patterns (--patterns FILE, or Edit patterns… in the page)';
@@ -20,7 +21,10 @@ export const OBSTACLE_ADVICE: Readonly<Record<Obstacle, string>> = {
   'shared-class': `${SHARED_CLASS_ADVICE} If the phases do have their own classes, map them all, and map or ignore that field.`,
 };
 
-/** @param samples the candidates on every line that lacks this part */
+/**
+ * Returns advice on how to map the unrecognized field that may hold a missing message part.
+ * @param samples the candidate fields from every line that lacks this part
+ */
 export function adviseOnField(
   field: UnknownField,
   samples: readonly Field[],

@@ -12,7 +12,10 @@ export interface RelatedBug {
   readonly lesson: string;
 }
 
-/** Leaves out the bugs that lose state in a crash, unless the trace shows one. */
+/**
+ * Returns the built-in bugs that cause the same violation as the one in the trace. Bugs that lose
+ * state in a crash are left out, unless the trace shows a crash.
+ */
 export function findBugsThatFit(
   { protocol, steps }: ImportedTrace,
   { property, causeCode }: Advice,

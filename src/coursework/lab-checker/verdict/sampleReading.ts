@@ -3,7 +3,11 @@ import { formatImportedValue, formatSlotSuffix, mentionVote } from '../propertie
 import type { ImportedRun } from '../runs/parseLog.ts';
 import { formatImportedBallot, formatLineReference, getPeerName } from '../trace.ts';
 
-/** A log does not expose every wrong mapping, so the user gets one line to compare with it. */
+/**
+ * Returns a sentence that shows how one log line was read with the user's name mappings, or null if
+ * the run uses none. The checker cannot detect every wrong mapping, so this lets the user check one
+ * example.
+ */
 export function describeSampleReading({ trace, reading }: ImportedRun): string | null {
   if (!reading?.mappedLine) return null;
   const steps = trace.steps.filter(({ line }) => line === reading.mappedLine);

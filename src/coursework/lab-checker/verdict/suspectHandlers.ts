@@ -15,11 +15,14 @@ import {
 
 export interface SuspectHandler {
   readonly text: string;
-  /** The lines fit it better than they fit the property's usual cause. */
+  /** Whether this handler explains the log lines better than the property's usual cause does. */
   readonly isLikeliest: boolean;
 }
 
-/** A handler that fits the lines, although the property's usual cause does not lead with it. */
+/**
+ * Finds a message handler, other than the usual suspect for the property, whose bug would also
+ * explain the violation.
+ */
 export function findSuspectHandler(
   trace: ImportedTrace,
   violation: ImportedViolation,
@@ -38,7 +41,11 @@ export function findSuspectHandler(
   }
 }
 
-/** A correct accept handler lets a low ballot through once the prepare handler has stored one. */
+/**
+ * Blames the prepare handler for a vote below the promise, if the acceptor promised a low ballot in
+ * between. Even a correct accept handler accepts a low ballot once the prepare handler has lowered
+ * the promise.
+ */
 function suspectLoweredPromise(
   trace: ImportedTrace,
   violation: ImportedViolation,
@@ -77,7 +84,10 @@ function suspectCountAcrossBallots(
   };
 }
 
-/** If an acceptor stores a new ballot beside its old value, its vote looks like a wrong proposal. */
+/**
+ * Blames the accept handler if an acceptor's vote repeats its previous value. An acceptor that
+ * stores a new ballot but keeps its old value casts a vote that looks like a wrong proposal.
+ */
 function suspectKeptValue(
   trace: ImportedTrace,
   violation: ImportedViolation,

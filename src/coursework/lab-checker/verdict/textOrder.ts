@@ -3,7 +3,11 @@ import { usesOneBallotForAllSlots } from '../lineKinds.ts';
 import type { ImportedViolation } from '../properties/property.ts';
 import { formatImportedBallot, type ImportedTrace, isLoggedBySender } from '../trace.ts';
 
-/** Code that puts "9-0" above "10-2" throughout is safe, but breaks rules in the checker's order. */
+/**
+ * Returns a hint if the violation may only result from the student's code comparing ballots as
+ * text. Code that consistently puts "9-0" above "10-2" is safe, but breaks rules in the checker's
+ * numeric order.
+ */
 export function hintAtTextOrder(trace: ImportedTrace, violation: ImportedViolation): string | null {
   const lines = [violation.line, ...violation.because];
   const cited = trace.steps

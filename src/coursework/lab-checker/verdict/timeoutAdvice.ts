@@ -1,4 +1,7 @@
-/** Returns null unless the test's last message says that it timed out. */
+/**
+ * Returns advice for a test whose failure message says that it timed out, or null for any other
+ * test.
+ */
 export function adviseOnTimeout(testFailure: string | null): string | null {
   if (!testFailure?.includes('test timed out')) return null;
   return 'The test timed out, so look for a deadlock, a proposer that gives up, or proposers that keep preempting each other.';

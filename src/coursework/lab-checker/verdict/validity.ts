@@ -68,7 +68,8 @@ function checkValidity(
   if (decisions.length === 0)
     return reportUnchecked(unreadDecision ?? 'the log shows no decided value');
 
-  // A null among other values may be a no-op. If there are no others, the started values were lost.
+  // A null among other values may be a no-op. If every decision is null, the started values were
+  // lost.
   const isAllLost = decisions.every(isNull);
   const starts = indexStarts(trace);
   const unstarted = decisions.filter(
@@ -116,8 +117,9 @@ interface MisplacedValue {
 }
 
 /**
- * The first of these decisions whose value was started for another instance, and can be neither a
- * no-op nor a retry after losing there. A leader assigns slots itself, so it misplaces nothing.
+ * Finds the first of these decisions whose value was started for another instance, and can be
+ * neither a no-op nor a retry after losing that instance. Returns null for a protocol with a
+ * leader, because a leader assigns the slots itself.
  */
 function findMisplaced(
   { trace, checkResult }: CheckedRun,
@@ -139,7 +141,7 @@ function findMisplaced(
   const findFirstLoss = (value: string | null): number =>
     min(starts.get(value) ?? [], ({ position }) => (wonSlots.has(position) ? position : null)) ??
     Infinity;
-  // A start that shows no value may be that of any.
+  // A start that shows no value may have been for any value.
   const unknownLoss = findFirstLoss(null);
   for (const decision of unstarted) {
     const { value, position } = decision;
@@ -195,11 +197,17 @@ const isAnyDecision = ({ act }: ImportedStep): boolean => act === 'decide' || ac
 const isDecision = (step: ImportedStep): step is Decision =>
   isAnyDecision(step) && step.position !== null && step.value !== null;
 
-/** A message that announces a decision may name its ballot instead of its value. */
+/**
+ * Whether the step is a decision whose value is missing from the log. A message that announces a
+ * decision does not count if it names a ballot instead of the value.
+ */
 const isValuelessDecision = ({ act, value, ballot }: ImportedStep): boolean =>
   value === null && (act === 'decide' || (act === 'decided' && ballot === null));
 
-/** The starts by slot and then by value. Null stands for a slot or a value that the line does not show. */
+/**
+ * The `start` steps of a run, by slot and then by value. The key is null if the line does not show
+ * its slot or its value.
+ */
 type StartIndex = ReadonlyMap<number | null, ReadonlyMap<string | null, readonly ImportedStep[]>>;
 
 const indexStarts = ({ steps }: ImportedTrace): StartIndex =>
@@ -209,14 +217,20 @@ const indexStarts = ({ steps }: ImportedTrace): StartIndex =>
     ({ value }) => value,
   );
 
-/** A start without a slot counts for every slot. Its order does not matter, since it may be logged late. */
+/**
+ * Finds a `start` step for this slot and value. A start without a slot counts for every slot. Its
+ * position in the log does not matter, since it may be logged late.
+ */
 const findStart = (
   starts: StartIndex,
   slot: number,
   value: string | null,
 ): ImportedStep | undefined => (starts.get(slot)?.get(value) ?? starts.get(null)?.get(value))?.[0];
 
-/** A start precedes its decision, so a file that ends early hides it only from another file's decision. */
+/**
+ * Whether `start` lines may be missing from the log. A start precedes its decision, so a truncated
+ * file matters only if the decision may come from another file.
+ */
 function mayLackStarts({ trace, reading }: ImportedRun): boolean {
   const hasTruncatedPeer = trace.isMerged && Boolean(reading?.truncatedFiles.length);
   return trace.shows !== 'all' || hasTruncatedPeer || Boolean(reading?.isUnmatched);
@@ -233,7 +247,7 @@ function reportOk(decisions: readonly Decision[]): Validity {
   return { status: 'ok', message, unstarted: null };
 }
 
-/** For example, " in instance 0 (line 9)". */
+/** Formats a step's slot and line for a sentence, such as " in instance 0 (line 9)". */
 const formatPlace = (trace: ImportedTrace, { position, line }: ImportedStep): string =>
   `${formatSlotSuffix(trace, position)} ${citeLines(trace, line)}`;
 

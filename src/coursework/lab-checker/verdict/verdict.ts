@@ -26,7 +26,7 @@ import {
 
 export type Verdict = 'violation' | 'ok' | 'inconclusive';
 
-/** Located at the offending line. */
+/** A violation as the verdict reports it, with the location of the offending line. */
 export interface ReportedViolation extends LineLocation {
   readonly property: string;
   /** One-sentence statement of the property. */
@@ -35,62 +35,95 @@ export interface ReportedViolation extends LineLocation {
   readonly message: string;
   /** The instance or slot; null if the line concerns all of them or none. */
   readonly slot: number | null;
-  /** The earlier lines that it conflicts with. */
+  /** The earlier lines that the offending line conflicts with. */
   readonly conflicts: readonly LineLocation[];
-  /** The condition under which this is safe. The first violation without one leads. */
+  /**
+   * The condition under which this violation is safe, or null. The first violation without such a
+   * condition is reported as the run's main finding.
+   */
   readonly exception: string | null;
 }
 
 export interface RunVerdict {
-  /** Counted from 1. */
+  /** The number of the run in the log, counted from 1. */
   readonly run: number;
-  /** The name of its test, cluster or file, if known. */
+  /** The name of the run's test, cluster or file, if known. */
   readonly title: string | null;
   readonly verdict: Verdict;
-  /** One sentence: the leading violation, the first reason for being inconclusive, or that all is well. */
+  /**
+   * One sentence that gives the main violation, or the first reason why the verdict is
+   * inconclusive, or says that no property is violated.
+   */
   readonly summary: string;
   /** The entry of `violations` or `possibleViolations` that `summary` describes, if any. */
   readonly leadingFinding: ReportedViolation | null;
-  /** What the test runner said; null if its output is not among the files. */
+  /** The result of the run's test, or null if the test runner's output is not among the files. */
   readonly testResult: TestResult | null;
-  /** See `RunReading.testFailure`. */
+  /** The last message of the run's failed test, or the line about its timeout or crash. */
   readonly testFailure: string | null;
-  /** What the log suggests about the leading violation, certain or possible. */
+  /**
+   * The mistake that the log suggests as the cause of the main violation, whether that is certain
+   * or only possible.
+   */
   readonly likelyCause: LikelyCause | null;
-  /** See `TraceCheckResult.violations`. */
+  /**
+   * The certain violations, normally the first one of each property. See
+   * `TraceCheckResult.violations`.
+   */
   readonly violations: readonly ReportedViolation[];
   /** Findings that missing or misplaced lines could also explain. */
   readonly possibleViolations: readonly ReportedViolation[];
   /** The number of events in the run. */
   readonly events: number;
-  /** Ids of the properties that at least one line was checked against, and of the others. */
+  /**
+   * The ids of the properties that at least one line was checked against. `unchecked` has the
+   * others.
+   */
   readonly checked: readonly string[];
   readonly unchecked: readonly string[];
-  /** "Checked 8 of 10 properties on 98 events." */
+  /** A sentence such as "Checked 8 of 10 properties on 98 events." */
   readonly checkSummary: string;
-  /** Unless it is violated, it is in neither `checked` nor `unchecked`, and has no effect on `verdict`. */
+  /**
+   * The result of checking that every decided value was started. Unless validity is violated, it is
+   * listed in neither `checked` nor `unchecked`, and has no effect on `verdict`.
+   */
   readonly validity: Validity;
   readonly assumptions: readonly string[];
-  /** One line as it was read, if the run rests on the user's names for messages or fields. */
+  /**
+   * A sentence that shows how one line was read, if the run depends on the user's mappings of
+   * message or field names.
+   */
   readonly sampleReading: string | null;
-  /** The log numbers its peers from 0, so that its peer 0 is called S1. */
+  /** Whether the log numbers its peers from 0, so that its peer 0 is called S1. */
   readonly isFromZero: boolean;
   readonly notes: readonly string[];
-  /** Those of the notes that may explain a failed test. */
+  /**
+   * The notes that may explain why a test failed although no property is violated. Their texts are
+   * also in `notes`.
+   */
   readonly leads: readonly Lead[];
-  /** Not empty if and only if the verdict is inconclusive. */
+  /** The reasons why the verdict is inconclusive. The list is empty for any other verdict. */
   readonly reasons: readonly InconclusiveReason[];
 }
 
 export interface LogVerdict {
-  /** Violation if any run has one, otherwise inconclusive if any run is, otherwise ok. */
+  /**
+   * The verdict for the whole log: `violation` if any run has one, otherwise `inconclusive` if any
+   * run is, otherwise `ok`.
+   */
   readonly verdict: Verdict;
   readonly runs: readonly RunVerdict[];
-  /** Non-empty lines, those understood, and those that look like events but could not be parsed. */
+  /**
+   * The numbers of non-empty lines, of lines that were understood, and of lines that look like
+   * events but could not be parsed.
+   */
   readonly read: { readonly lines: number; readonly understood: number; readonly invalid: number };
-  /** "Read 120 lines: 98 understood, 22 irrelevant." */
+  /** A sentence such as "Read 120 lines: 98 understood, 22 irrelevant." */
   readonly readSummary: string;
-  /** Most frequent first. See `setMessageKind` for mapping them. */
+  /**
+   * The message names that map to no kind of event, most frequent first. `setMessageKind` adds a
+   * mapping for such a name.
+   */
   readonly unknownMessages: readonly UnknownMessage[];
 }
 

@@ -35,7 +35,10 @@ import type { Validity } from './validity.ts';
 
 // The sentences of a verdict, shared by the page and the command line.
 
-/** A reason, known only to the reader of the files, why they may hold more than was checked. */
+/**
+ * A reason why the log files may contain more than was checked, which only the code that reads the
+ * files can know.
+ */
 export type InputGap =
   | { readonly type: 'truncated'; readonly file: string }
   /** The files may have changed since they were read. */
@@ -43,7 +46,10 @@ export type InputGap =
 
 export interface CheckedRun extends ImportedRun {
   readonly checkResult: TraceCheckResult;
-  /** Some run of the same log has a `forget` line, so the program writes them. */
+  /**
+   * Whether any run of the same log has a `forget` line, which shows that the program logs such
+   * lines.
+   */
   readonly logsForgetting: boolean;
 }
 
@@ -63,7 +69,7 @@ export interface InconclusiveReason {
     | 'search-test'
     | 'history-too-hard';
   readonly problem: string;
-  /** What to log or set next. */
+  /** What the user should log or configure to get a conclusive verdict. */
   readonly advice: string;
 }
 
@@ -147,7 +153,11 @@ export function listNotes(
   ].filter((it) => typeof it === 'string');
 }
 
-/** Only for DSLabs, whose users can expect these checks without declaring anything. */
+/**
+ * Returns a note that explains why the leaders' promises and adopted votes could not be checked, or
+ * null. It applies only to DSLabs logs, whose users can expect these checks without declaring
+ * anything.
+ */
 function describeUncheckedLeaders({ trace, reading, checkResult }: CheckedRun): string | null {
   const gap = reading?.messageGap;
   if ((!gap && !trace.hasAllMessages) || trace.shows === 'all') return null;
@@ -175,7 +185,11 @@ function describeUncheckedLeaders({ trace, reading, checkResult }: CheckedRun): 
 
 export const PEER_NUMBERING = 'Your peer 0 is S1 here.';
 
-/** The acceptors change, or are declared wrongly, such as by counting peers from 1 instead of 0. */
+/**
+ * Describes the first vote by a peer that is not a declared acceptor, or returns null. Either the
+ * acceptors change during the run, or they are declared wrongly, such as by counting peers from 1
+ * instead of 0.
+ */
 function describeUndeclaredVote(
   trace: ImportedTrace,
   { needsUndeclaredVote }: TraceCheckResult,
@@ -210,7 +224,7 @@ export function listInconclusiveReasons(
   const truncations = (reading?.truncatedFiles ?? []).map(
     (file) => ({ type: 'truncated', file }) as const,
   );
-  // Heartbeats can outnumber everything else without telling anything.
+  // Heartbeats can outnumber all other events while revealing nothing.
   const events = trace.steps.filter(({ act }) => !act.startsWith('heartbeat')).length;
   const unread = reading?.unread;
   const isUnread =
@@ -260,7 +274,7 @@ function describeVoteAfterDecision({ trace, checkResult }: CheckedRun): Inconclu
   };
 }
 
-/** The acceptors log their promises and values are decided, yet nobody is seen to vote. */
+/** Whether the log shows promises, accept requests and decisions, but not a single vote. */
 function lacksVotes({ steps }: ImportedTrace): boolean {
   const acts = new Set(steps.map(({ act }) => act));
   const isDecided = acts.has('decide') || acts.has('decided');
@@ -315,7 +329,7 @@ function describeUnknownNames({ unknownNames }: UnreadSummary): string | null {
   return `Map the unknown messages (${names.join(', ')}) in your patterns, one per line: ${example}`;
 }
 
-/** 'line 4 ("promised")' */
+/** Formats a reference to the first line that was not understood, such as 'line 4 ("promised")'. */
 function nameFirstUnread(trace: ImportedTrace, { first }: UnreadSummary): string {
   const detail = first && hasKnownCause(first) ? first.reason : first?.name && `"${first.name}"`;
   return `${formatLineReference(trace, first?.line ?? 0)}${detail ? ` (${detail})` : ''}`;
@@ -408,7 +422,10 @@ function describePossibleViolation(
   };
 }
 
-/** What else could explain a possible violation, and how to find out. */
+/**
+ * Returns the text that says what else could explain a possible violation, and advice on how to
+ * find out.
+ */
 export function describeDoubt(
   trace: ImportedTrace,
   unless: PossibleViolation['unless'],
@@ -467,7 +484,10 @@ function describeUncheckedAgreement(run: CheckedRun): InconclusiveReason {
   };
 }
 
-/** More logging does not help if the log would already show a decision. */
+/**
+ * Returns advice for a run whose log shows no decision. It suggests more logging only if the log
+ * could have missed a decision.
+ */
 function adviseOnMissingDecision({ trace, reading }: CheckedRun): string {
   const timeout = adviseOnTimeout(reading?.testFailure ?? null);
   const proposals = trace.steps.filter(isPhase2Step);
@@ -504,7 +524,10 @@ function describeGap(gap: InputGap): InconclusiveReason {
 
 const TOTAL_LABELS = { violation: 'with a violation', inconclusive: 'inconclusive', ok: 'OK' };
 
-/** "1 with a violation, 10 OK", or "11 OK; 2 with a warning about validity" */
+/**
+ * Summarizes the verdicts of several runs, such as "1 with a violation, 10 OK" or "11 OK; 2 with a
+ * warning about validity".
+ */
 export function summarizeVerdicts(
   runs: readonly { readonly verdict: string; readonly validity: Validity }[],
 ): string {

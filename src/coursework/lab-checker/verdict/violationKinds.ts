@@ -3,7 +3,10 @@ import { type PropertyKind, VIOLATION_TITLES } from '#protocols/api/properties/p
 
 const POSSIBLE_TITLES = { rule: 'Rule may be broken', outcome: 'Safety may be violated' };
 
-/** The label of an offending line. It blames nobody, because a vote may show a proposer's mistake. */
+/**
+ * Returns the label for a line that violates a property, such as "Rule may be broken". The label
+ * blames no peer, because an acceptor's vote may show a proposer's mistake.
+ */
 export function describeOffence(
   violation: { readonly property: string },
   isCertain: boolean,
@@ -11,7 +14,11 @@ export function describeOffence(
   return (isCertain ? VIOLATION_TITLES : POSSIBLE_TITLES)[getViolationKind(violation)];
 }
 
-/** An outcome if any of the violations is one. Properties that only traces have are rules. */
+/**
+ * Returns 'outcome' if any of the violations is a wrong result, such as two chosen values, and
+ * 'rule' if they only break protocol rules. Properties that exist only for imported traces count as
+ * rules.
+ */
 export function getViolationKind(
   ...violations: readonly { readonly property: string }[]
 ): PropertyKind {

@@ -13,7 +13,10 @@ export interface LogBlob {
   readonly isGrowing?: boolean;
 }
 
-/** Part of the file at this index of a `read` job. */
+/**
+ * A range of bytes in one of the files of a `read` job. `file` is the file's index in the job's
+ * input.
+ */
 export interface ByteRange {
   readonly file: number;
   readonly start: number;
@@ -43,9 +46,15 @@ export type JobName = keyof Jobs;
 
 interface JobHooks {
   readonly guard: PatternGuard;
-  /** @param fraction from 0 to 1 */
+  /**
+   * Reports the job's progress.
+   * @param fraction the share of the job that is done, from 0 to 1
+   */
   onProgress(fraction: number): void;
-  /** The page does the reading, because in WebKit a worker of a `file:` page cannot read any blob. */
+  /**
+   * Asks the page for a range of bytes from an input file. The worker does not read them itself,
+   * because in WebKit a worker of a `file:` page cannot read any blob.
+   */
   readRange(range: ByteRange): Promise<ArrayBuffer>;
 }
 

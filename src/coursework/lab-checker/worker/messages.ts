@@ -7,21 +7,29 @@ export interface JobRequest {
   readonly input: Jobs[JobName]['input'];
 }
 
-/** The page's answer to a `range` report. */
+/** The page's answer to the worker's request for a range of bytes. */
 export type RangeReply = { readonly bytes: ArrayBuffer } | { readonly problem: string };
 
 export type JobReport =
-  /** The worker waits for these bytes. */
+  /** The worker requests these bytes of an input file, and waits for them. */
   | { readonly type: 'range'; readonly range: ByteRange }
   | { readonly type: 'progress'; readonly fraction: number }
-  /** The worker starts to match this pattern or, with null, has finished. */
+  /**
+   * The worker has started to match this pattern, or has finished matching if `pattern` is null.
+   */
   | { readonly type: 'pattern'; readonly pattern: string | null }
-  /** A run's steps precede the result in batches, because one large message would block the page. */
+  /**
+   * A batch of a run's steps. The steps are sent in batches before the result, because one large
+   * message would block the page.
+   */
   | { readonly type: 'steps'; readonly run: number; readonly steps: readonly ImportedStep[] }
   | { readonly type: 'result'; readonly output: Jobs[JobName]['output'] }
   | { readonly type: 'error'; readonly message: string };
 
-/** @param input that of the `read` job */
+/**
+ * Reads the bytes that the worker has requested from an input file.
+ * @param input the input of the `read` job
+ */
 export const readInputRange = (
   input: JobRequest['input'],
   { file, start, end }: ByteRange,

@@ -16,7 +16,10 @@ const scope = globalThis as unknown as WorkerScope;
 
 const STEPS_PER_MESSAGE = 2_000;
 
-/** A job waits for one range at a time. */
+/**
+ * The callback for the page's answer to the pending request for bytes. A job waits for only one
+ * range at a time.
+ */
 let onRangeReply: ((reply: RangeReply) => void) | null = null;
 
 async function readRange(range: ByteRange): Promise<ArrayBuffer> {

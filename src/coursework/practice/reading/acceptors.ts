@@ -4,9 +4,9 @@ import { formatAcceptor, formatAcceptors } from '../narration.ts';
 import { TABLE_SIZES } from '../table.ts';
 import type { Entry } from './entry.ts';
 
-/** Which acceptor each entry is about. */
+/** The assignment of a pasted table's entries to acceptors. */
 export interface Placement {
-  /** An index for each entry. An acceptor may have no entry. */
+  /** For each entry, the index of its acceptor. An acceptor may have no entry. */
   readonly acceptors: readonly number[];
   readonly notes: readonly string[];
 }
@@ -22,7 +22,10 @@ export const NOT_AN_ACCEPTOR =
 
 const toKey = (label: string): string => label.normalize('NFKC').toLowerCase();
 
-/** The number of each label: the 3 of `S3`, or of `C` in a table that has an `A`. */
+/**
+ * Returns the number in each acceptor label, or null if it has none. For example, `S3` gives 3, and
+ * so does `C` in a table that also has an `A`.
+ */
 function getNumbers(labels: readonly (string | null)[]): (number | null)[] {
   const keys = labels.map((label) => toKey(label ?? ''));
   const letters = keys.map((key) => 'abcde'.indexOf(/(?:^| )(.)$/.exec(key)?.[1] ?? '?') + 1);

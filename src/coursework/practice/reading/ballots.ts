@@ -1,12 +1,18 @@
 import { formatList } from '#protocols/shared/ruleText';
 import type { BallotFormat } from '../table.ts';
 
-/** `3`, or with a server `3.1`, `3.S1` or `3.A`. */
+/** A ballot as the user wrote it: `3`, or with a server as in `3.1`, `3.S1` or `3.A`. */
 export interface WrittenBallot {
   readonly round: number;
-  /** The prefix is null for a server that is a letter, which counts from A as 1. */
+  /**
+   * The ballot's server, such as prefix "S" and number 1 for `3.S1`, or null if it has none. For a
+   * server that is a single letter, the prefix is null and A counts as 1.
+   */
   readonly server: { readonly prefix: string | null; readonly number: number } | null;
-  /** `3.0`, which is also how some programs print 3. */
+  /**
+   * Whether the ballot is written like `3.0`, which may mean server 0 but is also how some programs
+   * print the number 3.
+   */
   readonly mayBeWhole?: boolean;
 }
 
@@ -40,15 +46,25 @@ export function formatWrittenBallot({ round, server }: WrittenBallot): string {
 export const isSameNotation = (a: WrittenBallot, b: WrittenBallot): boolean =>
   a.server?.prefix === b.server?.prefix;
 
-/** The solver counts all possible ballots from 1. This maps a table's own ballots to that count and back. */
+/**
+ * A two-way mapping between the ballots in the user's table and the solver's ballots, which are
+ * consecutive whole numbers from 1.
+ */
 export interface Numbering {
   toNumber(ballot: WrittenBallot): number;
   readonly formatBallot: BallotFormat;
-  /** Which ballots are assumed to exist. Null for whole numbers from 1. */
+  /**
+   * A note for the user on which ballots are assumed to exist. It is null if the table's ballots
+   * are already whole numbers from 1.
+   */
   readonly note: string | null;
 }
 
-/** Every round has a ballot for each server: as many as there are acceptors, or up to the highest shown. */
+/**
+ * Numbers the user's ballots for the solver. If ballots name a server, every round is assumed to
+ * have one ballot per server. There are as many servers as acceptors, or more if a ballot names a
+ * higher one.
+ */
 export function numberBallots(ballots: readonly WrittenBallot[], acceptors: number): Numbering {
   const sample = ballots[0]?.server ?? null;
   const servers = ballots.map(({ server }) => server?.number ?? 1);

@@ -1,15 +1,15 @@
 import { simplify } from './text.ts';
 import { EXPECTED_VOTE, findField, isNoVote, readVote, type VoteReading } from './vote.ts';
 
-/** What the text says about one acceptor. */
+/** What a pasted table of votes says about one acceptor. */
 export interface Entry extends VoteReading {
-  /** As it was written. */
+  /** The entry's text, as the user wrote it. */
   readonly text: string;
   /** The acceptor's name, if it has one. */
   readonly label: string | null;
 }
 
-/** The entries of a text, and what to tell its author about how they were found. */
+/** The entries found in a pasted table, with notes for the user on how the text was interpreted. */
 export interface Entries {
   readonly entries: readonly Entry[];
   readonly notes: readonly string[];
@@ -17,10 +17,16 @@ export interface Entries {
 
 const ROLE = '(?:[Aa]cceptor|[Ss]erver|[Nn]ode|[Pp]eer|[Rr]eplica|[Pp]rocess)';
 const WORD = String.raw`\p{L}[\p{L}\p{N}_]*`;
-/** Reads as a name even without a colon: `S1`, `A`, `Acceptor 1`. */
+/**
+ * Matches text that is clearly an acceptor's name even without a colon after it, such as `S1`, `A`
+ * or `Acceptor 1`.
+ */
 const OBVIOUS_NAME = String.raw`${ROLE} #?[\p{L}\p{N}_]+|\p{L}+[_-]?\p{N}+|\p{Lu}`;
 
-/** Each captures a name and the rest. */
+/**
+ * Patterns for an entry that begins with an acceptor's name. Each captures the name and the rest of
+ * the entry.
+ */
 const LABELS = [
   new RegExp(String.raw`^(${OBVIOUS_NAME}|${WORD}(?: #?\d+)?) ?[:=]\s*(.*)$`, 'su'),
   new RegExp(String.raw`^(${OBVIOUS_NAME})(?: - |\s*[,;|][\s,;|]*|\s+|(?=\())(.*)$`, 'su'),
@@ -43,7 +49,7 @@ export function readEntry(written: string): Entry {
     if (!label || isNoVote(label.replace(/ .*/, '')) || (label[1] && findField(label))) return [];
     return [{ text, label, ...readVote(rest) }];
   });
-  // In `S1⇥⇥`, the empty cells went with the spaces.
+  // In `S1⇥⇥`, trimming the text has also removed its empty cells.
   if (isObviousName(simple) && /\S *\t\s*$/.test(written))
     return { text, label: simple, ...readVote('') };
   return (

@@ -4,15 +4,18 @@ import { readList } from './list.ts';
 import { cleanText, split, stripBars, unwrap } from './text.ts';
 import { findField } from './vote.ts';
 
-/** `+---+---+` or `├───┼───┤`. */
+/** Matches a table's border line, such as `+---+---+` or `├───┼───┤`. */
 const BORDER = /^ *(?:\+[-=+]+\+|[\u2500-\u257f]{5,}) *$/;
-/** The line under a heading. Elsewhere, dashes are acceptors without a vote. */
+/**
+ * Matches the line of dashes under a table's heading. Elsewhere, dashes mean acceptors without a
+ * vote.
+ */
 const UNDERLINE = /^ *(?:\|(?: *:?-+:? *\|)+|:?-{3,}:?(?:[ |+]+:?-{3,}:?)+|[-=]{5,}) *$/;
 const TITLE =
   /^(?:#+ [^()]*|(?:table|figure) \d+\b[^()]*|[^():]* [^():]*[\p{L})][:?]|(?:votes|acceptors|states?|table):)$/iu;
 const MAX_TITLE_LINES = 4;
 
-/** Without the brackets or quotes around a whole list, and a name such as `votes =` before them. */
+/** Removes the brackets or quotes around a whole list, and a name such as `votes =` before them. */
 function unwrapList(text: string): string {
   const bare = text.trim().replace(/^\p{L}{2,} ?[:=] ?(?=[[{])|[.;]$/gu, '');
   const inside = unwrap(bare) ?? /^(["'])([^"']*)\1$/.exec(bare)?.[2] ?? '';
@@ -44,10 +47,10 @@ function readLayout(allLines: readonly string[]): Entries | string {
   return readList(hasHeading ? rows.slice(top + 1) : rows);
 }
 
-/** A line without the empty cells after its last one. */
+/** Removes the empty cells and separators at the end of a line. */
 const trimCells = (line: string): string => line.replace(/[\s,;]+$/, '').trim();
 
-/** How many lines come before the table itself. */
+/** Returns the number of title lines that come before the table itself in a pasted text. */
 function countTitleLines(lines: readonly string[]): number {
   const top = findTop(lines);
   const first = trimCells(lines[top] ?? '');
@@ -64,7 +67,10 @@ function countTitleLines(lines: readonly string[]): number {
   );
 }
 
-/** Finds the layout of a pasted table, and reads its entries. A string says what is wrong with the layout. */
+/**
+ * Detects the layout of a pasted table, and reads its entries. If the layout is invalid, it returns
+ * an error message instead.
+ */
 export function findEntries(text: string): Entries | string {
   // The last line's ending starts no further line.
   const lines = split(unwrapList(cleanText(text)).replace(/\n *$/, ''), /\n/);

@@ -12,19 +12,25 @@ import {
   type VoteReading,
 } from './vote.ts';
 
-// Tables with headings. The acceptors may go down or across.
+// This file reads pasted tables that have headings. The acceptors may be the rows or the columns.
 
 type Row = readonly string[];
 
 const SEPARATORS = [/\t/, /\|/, /;/, /,/];
-/** Spaces, except those inside `no vote`, `Ann at 1` and `accepted value`. */
+/**
+ * Matches the spaces that separate cells, but not those inside `no vote`, `Ann at 1` and `accepted
+ * value`.
+ */
 const SPACES =
   /(?<!\b(?:no|at)| ) +(?! |at |(?<=(?:ccepted|romised|atest|ast) )(?:[Bb]allot|[Vv]alue|[Vv]ote)\b)/;
 const ROLE = /^(?:acceptor|server|node|peer|replica|process)$/i;
 const NAME_HEADING = /^(?:acceptor|server|node|peer|replica|process|name|id|#|)s?$/i;
 const NAME = /^(?:\p{L}+[ _#-]*)?[\p{L}\p{N}]+:?$/u;
 
-/** What a heading's cells hold: `n_a`, `Promise (n_p)` or `(value, ballot)`. Null if it is unknown. */
+/**
+ * Returns the fields that the cells under a heading hold, for a heading such as `n_a`, `Promise
+ * (n_p)` or `(value, ballot)`. Returns null if the heading is unknown.
+ */
 function readHeading(heading: string): Field[] | null {
   const [, name = '', inside = ''] = /^(.*?)(?:\((.*)\))?:?$/.exec(simplify(heading)) ?? [];
   const parts = inside.split(',').map(findField);
@@ -33,7 +39,10 @@ function readHeading(heading: string): Field[] | null {
   return field ? [field] : null;
 }
 
-/** `B` is an acceptor, and so is the `b` of `a b c`. */
+/**
+ * Whether a cell is a known heading. A lone `B` or `b` is not, although it could mean "ballot",
+ * because it is an acceptor's name as in `a b c`.
+ */
 const isHeading = (cell: string): boolean => !/^[Bb]:?$/.test(cell) && readHeading(cell) !== null;
 
 function readCells(headings: readonly Field[][], cells: Row): VoteReading {
@@ -47,7 +56,11 @@ function readCells(headings: readonly Field[][], cells: Row): VoteReading {
   return readFields(fields);
 }
 
-/** `rows` has one acceptor each. */
+/**
+ * Reads a table in which each of `rows` describes one acceptor. Returns an error message if a
+ * heading cannot be read.
+ * @param side the word for a heading's line in error messages, "row" or "column"
+ */
 function readRecords(headings: Row, rows: readonly Row[], side: string): Entry[] | string {
   const hasNames = !readHeading(headings[0] ?? '');
   const start = Number(hasNames);
@@ -78,7 +91,10 @@ function readRecords(headings: Row, rows: readonly Row[], side: string): Entry[]
   });
 }
 
-/** A row for each ballot, with values in its cells, as Practice draws a table. */
+/**
+ * Reads a table that has a row for each ballot and a column for each acceptor, with values in its
+ * cells. That is how the *Practice* screen draws a table.
+ */
 function readBallotRows(names: Row, rows: readonly Row[]): Entry[] {
   return names.map((label, column) => {
     const votes = rows.flatMap(([ballot = '', ...cells]) => {
@@ -117,7 +133,10 @@ function readAcross(header: Row, rows: readonly Row[]): Entry[] | string {
   return readRecords(['', ...headings], records, 'row');
 }
 
-/** A PDF keeps only spaces between cells. `Acceptor 1` is one cell, except in the heading `Acceptor 1 2 3`. */
+/**
+ * Splits a line into cells at its spaces, which is all that text copied from a PDF has between
+ * cells. `Acceptor 1` stays one cell, except in a heading such as `Acceptor 1 2 3`.
+ */
 function splitAtSpaces(line: string, isHeader: boolean): Row {
   const words = split(line.trim(), SPACES);
   if (isHeader && words.filter((word) => ROLE.test(word)).length < 2) return words;
@@ -136,7 +155,10 @@ function splitCells(lines: readonly string[]): Row[] {
   });
 }
 
-/** A column without a heading or contents is no acceptor: it is the margin of a spreadsheet. */
+/**
+ * Removes the columns that have neither a heading nor contents. They are the margin of a
+ * spreadsheet, not acceptors.
+ */
 function dropEmptyColumns(rows: readonly Row[]): Row[] {
   const isEmpty = (column: number): boolean =>
     rows[0]?.[column] === '' && rows.every((row) => !row[column]);
@@ -146,7 +168,9 @@ function dropEmptyColumns(rows: readonly Row[]): Row[] {
 const isEntry = (cell: string): boolean =>
   cell !== '' && !isHeading(cell) && !readEntry(cell.replace(/:$/, '')).problem;
 
-/** Names of one kind, such as `S1 S2 S3` or `Ann Bob Cat`. */
+/**
+ * Whether the cells are all acceptor names of the same style, such as `S1 S2 S3` or `Ann Bob Cat`.
+ */
 const areNames = (cells: Row): boolean =>
   cells.length > 1 &&
   cells.every((cell) => NAME.test(cell) && !isHeading(cell)) &&
@@ -155,7 +179,10 @@ const areNames = (cells: Row): boolean =>
 const isRowWithHeading = ([first = '', ...cells]: Row): boolean =>
   isHeading(first) && cells.length > 2;
 
-/** Null if the table has no headings. A string says what is wrong with its layout. */
+/**
+ * Reads a pasted table that has headings. Returns null if it has none, or an error message if its
+ * layout is invalid.
+ */
 export function readGrid(allLines: readonly string[]): Entry[] | string | null {
   const top = allLines.findIndex((line) => line.trim() !== '');
   const lines = allLines

@@ -2,9 +2,13 @@ import { type Entries, type Entry, readEntry } from './entry.ts';
 import { split } from './text.ts';
 import { refuse } from './vote.ts';
 
-// Tables without headings: a row of entries, or one on each line.
+// This file reads pasted tables without headings: a single row of entries, or one entry on each
+// line.
 
-/** From the strongest to the weakest. The fourth is a comma before a name such as `S2:`. */
+/**
+ * The separators between entries, in the order in which they are tried. The fourth is a comma
+ * before a name such as `S2:`.
+ */
 const SEPARATORS = [/\t/, /\|/, /;/, /,(?= *(?:\p{L}+ ?\d+|\p{Lu}) ?:)/u, /,/];
 const MAX_WORDS_IN_ENTRY = 10;
 const FINAL_SEPARATOR =
@@ -16,7 +20,10 @@ const FIRST_DASH =
 const isDash = (entry: Entry | undefined): boolean => /^\p{Pd}$/u.test(entry?.text ?? '');
 const isBlank = (text: string): boolean => text.trim() === '';
 
-/** Entries with only spaces between them, each as long as it can be. */
+/**
+ * Reads entries that are separated only by spaces, taking as many words as possible for each.
+ * Returns null if the text cannot be read that way.
+ */
 function readWords(text: string): Entry[] | null {
   const words = split(text.trim(), /\s+/);
   const entries: Entry[] = [];
@@ -51,7 +58,10 @@ function readSpacedRow(row: string): Entries {
   return { entries, notes: hasDashBetweenAll ? [DASHES] : [] };
 }
 
-/** One cell holds several acceptors only if each is named. Other text may be a mark or a bullet. */
+/**
+ * Splits a cell into several entries if each of them names its acceptor. Otherwise the cell is
+ * refused, because the extra text may be a bullet or an exam question's points.
+ */
 function splitCell(cell: Entry, separators: readonly RegExp[]): readonly Entry[] {
   const { entries } = readRow(cell.text, separators);
   if (entries.length === 1 || entries.every(({ label }) => label)) return entries;
@@ -89,7 +99,10 @@ function readLine(line: string): readonly Entry[] {
     : [{ ...whole, ...refuse('expected one acceptor on each line, or all on one line') }];
 }
 
-/** Null unless every line starts with a bullet, or with its own number or letter. */
+/**
+ * Removes the list marker from each non-blank line. Returns null unless every line starts with a
+ * bullet, or with its own number or letter.
+ */
 function stripMarkers(lines: readonly string[]): string[] | null {
   const items = lines
     .filter((line) => !isBlank(line))

@@ -7,12 +7,18 @@ import { formatWrittenBallot, isSameNotation, numberBallots } from './ballots.ts
 import type { Entry } from './entry.ts';
 import { findEntries } from './findEntries.ts';
 
-/** One entry as it was written and as it was read. */
+/** One entry of a pasted table, as it was written and as it was understood. */
 export interface ReadEntry {
-  /** Null until it is known which acceptor each entry is about. */
+  /**
+   * The name of the entry's acceptor, such as "S1". It is null if the entries could not be assigned
+   * to acceptors.
+   */
   readonly acceptor: string | null;
   readonly text: string;
-  /** "x at 1" or "no vote". Null if it cannot be read. */
+  /**
+   * How the entry was understood, such as "x at 1" or "no vote". It is null if the entry cannot be
+   * read.
+   */
   readonly meaning: string | null;
 }
 
@@ -20,7 +26,7 @@ export interface ReadTable {
   readonly entries: readonly ReadEntry[];
   readonly table: VoteTable;
   readonly formatBallot: BallotFormat;
-  /** Sentences on whatever the answer assumes or leaves out. */
+  /** Notes for the user on what was assumed or ignored when the table was read. */
   readonly notes: readonly string[];
 }
 
@@ -41,10 +47,16 @@ const describeEntry = ({ text, vote, problem }: Entry, acceptor?: number): ReadE
       : 'no vote',
 });
 
-/** A number and a word with only a space between them, as in `(6 points)`. */
+/**
+ * Whether the entry is a number and a word with only a space between them. It may then be an exam
+ * question's points, such as `(6 points)`, rather than a vote.
+ */
 const looksLikeMarks = ({ text }: Entry): boolean => /^\W*[\d.]+ +\p{L}{2,}\W*$/u.test(text);
 
-/** What is wrong with an entry, alone or beside the others. */
+/**
+ * Returns what is wrong with an entry, on its own or in comparison with the other entries, or
+ * undefined if nothing is.
+ */
 function findProblem(entry: Entry, entries: readonly Entry[]): string | undefined {
   const { vote, problem, order, hasPromise, label } = entry;
   if (/__\W*$/.test(entry.text))
@@ -113,7 +125,10 @@ function noteSimilarValues(table: VoteTable): string[] {
   });
 }
 
-/** Reads a table of votes as it was typed or pasted. What could mean two things is refused or noted. */
+/**
+ * Reads a table of votes that the user typed or pasted. Anything ambiguous is either refused, or
+ * read in one way and mentioned in the notes.
+ */
 export function readTable(text: string): ReadTable | RefusedTable {
   if (text.length > MAX_TEXT_LENGTH)
     return { entries: [], error: `A table has at most ${MAX_TEXT_LENGTH} characters.` };
@@ -128,7 +143,8 @@ export function readTable(text: string): ReadTable | RefusedTable {
   if ('problem' in placement) return refuseEntry(entries, placement);
   const { acceptors } = placement;
   const size = Math.max(-1, ...acceptors) + 1;
-  // Fewer entries than that leave too much unsaid, even if their numbers are high enough.
+  // The entries are counted rather than the acceptors, because too few entries leave too much open,
+  // even if their numbers are high enough.
   if (!TABLE_SIZES.includes(entries.length))
     return {
       entries: entries.map((entry, i) => describeEntry(entry, acceptors[i])),

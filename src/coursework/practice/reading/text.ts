@@ -6,7 +6,10 @@ const OPENING = /[([{<⟨〈‹«]/g;
 const CLOSING = /[)\]}⟩〉›»]|(?<![-=])>|>(?=\s*(?:[,;)\]]|$))/gm;
 const FULL_WIDTH_PUNCTUATION = /[（）：；＜＝＞［］｛｜｝]/g;
 
-/** Removes what word processors, PDFs, Markdown and LaTeX add. Keeps every tab and empty line. */
+/**
+ * Removes the formatting that word processors, PDFs, Markdown and LaTeX add to pasted text. It
+ * keeps every tab and empty line.
+ */
 export const cleanText = (text: string): string =>
   toAsciiDigits(text)
     .normalize('NFC')
@@ -22,10 +25,13 @@ export const cleanText = (text: string): string =>
     .replace(/\\rangle\b/g, '⟩')
     .replace(/_\{(\w+)\}/g, '_$1');
 
-/** Has the same length as `text`. */
+/** Replaces every kind of bracket with round ones. The result has the same length as `text`. */
 const roundBrackets = (text: string): string => text.replace(OPENING, '(').replace(CLOSING, ')');
 
-/** With one kind of bracket, dash and arrow, and no quotes. */
+/**
+ * Normalizes text for parsing: it unifies the kinds of bracket and dash, turns arrows into colons,
+ * and removes quotes.
+ */
 export const simplify = (text: string): string =>
   roundBrackets(text)
     .replace(/[\p{Pd}−]/gu, '-')
@@ -35,7 +41,10 @@ export const simplify = (text: string): string =>
     .replace(/ +/g, ' ')
     .trim();
 
-/** Has the same length as `text`, with a filler for whatever is inside brackets or quotes. */
+/**
+ * Replaces everything inside brackets or quotes with `x` characters. The result has the same length
+ * as `text`.
+ */
 function maskNested(text: string): string {
   let depth = 0;
   return roundBrackets(text)
@@ -48,7 +57,7 @@ function maskNested(text: string): string {
     });
 }
 
-/** Splits outside brackets and quotes, and keeps empty parts. */
+/** Splits the text at the separators that are outside brackets and quotes. Empty parts are kept. */
 export function split(text: string, separator: RegExp): string[] {
   const parts: string[] = [];
   let start = 0;
@@ -59,11 +68,14 @@ export function split(text: string, separator: RegExp): string[] {
   return [...parts, text.slice(start)];
 }
 
-/** What is inside, if brackets enclose all of `text`. Links lose their final bracket, so it is optional. */
+/**
+ * Returns the text inside the brackets that enclose all of `text`, or null if there are none. The
+ * closing bracket is optional, because a shared link may lose it.
+ */
 export function unwrap(text: string): string | null {
   const inside = /^\((x*)\)?$/.exec(maskNested(text))?.[1];
   return inside === undefined ? null : text.slice(1, 1 + inside.length);
 }
 
-/** Without the bars at both ends of a Markdown row. */
+/** Removes the bars at both ends of a Markdown table row. */
 export const stripBars = (line: string): string => line.replace(/^ *\|(.*)\| *$/, '$1');

@@ -1,7 +1,7 @@
 import { BALLOT_RULE, readBallot, type WrittenBallot } from './ballots.ts';
 import { split, unwrap } from './text.ts';
 
-// One acceptor's vote, from text that `simplify` has been through.
+// This file reads one acceptor's vote, from text that `simplify` has normalized.
 
 export interface WrittenVote {
   readonly ballot: WrittenBallot;
@@ -9,17 +9,23 @@ export interface WrittenVote {
 }
 
 export interface VoteReading {
-  /** Null for no vote, and where there is a problem. */
+  /** The vote that was read. It is null if the entry means "no vote", or if it has a problem. */
   readonly vote: WrittenVote | null;
-  /** Why it cannot be read: a clause without a capital or a full stop. */
+  /** Why the vote cannot be read, as a clause without a capital letter or a full stop. */
   readonly problem?: string;
-  /** Nothing was written. */
+  /** Whether the entry was left empty. */
   readonly isEmpty?: boolean;
-  /** The 3 of `(3, null)`. */
+  /** The ballot of an entry that has no value, such as the 3 of `(3, null)`. */
   readonly ballotWithoutValue?: string;
-  /** Set for `(x, 1)`, and for `(1, 2)`, where only the order says which is the ballot. */
+  /**
+   * How the ballot was identified in an unusual pair. It is 'value first' for `(x, 1)`, and
+   * 'assumed' for `(1, 2)`, where the first number is assumed to be the ballot.
+   */
   readonly order?: 'value first' | 'assumed';
-  /** Set for `1 x`, and for `n_a=1 v_a=x`. Only a separator shows where these end. */
+  /**
+   * The entry's form, if only a separator can show where it ends: 'bare pair' for `1 x`, or
+   * 'fields' for `n_a=1 v_a=x`.
+   */
   readonly form?: 'bare pair' | 'fields';
   readonly hasPromise?: boolean;
 }
@@ -32,7 +38,9 @@ const NO_VOTE =
   /^(?:[-_⊥⟂┴∅ø]+|\( ?\)|none|nil+|nul+(?:ptr)?|nothing|empty|blank|void|unset|undef(?:ined)?|bot(?:tom)?|nan|#?n[/.]?a|no[ _-]?(?:votes?|value)(?: yet)?|(?:has )?(?:not|never)[ _-]?(?:voted|accepted)(?: anything)?(?: yet)?)$/i;
 const NO_VOTE_TRANSLATED =
   /^(?:kein(?:e|er)?|leer|nichts|aucune?|vide|rien|nulo|nada|ningun[oa]|vac[ií]o|nenhum|nessuno|пусто|无|空|なし|없음)$/iu;
-/** At ballot 0, these are as likely to be a variable's initial value as a vote. */
+/**
+ * Matches values that, at ballot 0, are as likely to be a variable's initial value as a real vote.
+ */
 const INITIAL_VALUE = /^(?:0|-1|false|no|init(?:ial)?|[εϵλφϕ])$/iu;
 const FIELD_NAMES: Readonly<Record<Field, RegExp>> = {
   promise: /^(?:n[ph]|minproposal|maxbal|(?:highest|last)?(?:promised?|prepare)(?:ballot|n|id)?)$/,
@@ -49,7 +57,7 @@ export const refuse = (problem: string): VoteReading => ({ vote: null, problem }
 export const isNoVote = (text: string): boolean =>
   NO_VOTE.test(text) || NO_VOTE_TRANSLATED.test(text);
 
-/** What a key or a column's heading stands for. */
+/** Returns the field that a key or a column heading names, such as 'ballot' for `n_a`. */
 export function findField(name: string): Field | undefined {
   const key = name.normalize('NFKC').toLowerCase().replace(/[ _-]/g, '');
   return (Object.keys(FIELD_NAMES) as Field[]).find((field) => FIELD_NAMES[field].test(key));
@@ -72,7 +80,10 @@ export function readBallotAndValue(ballotText: string, value: string): VoteReadi
   return { vote: { ballot, value } };
 }
 
-/** A ballot and a value in this order, unless only the second can be a ballot. */
+/**
+ * Reads a pair as a ballot followed by a value. The order is reversed if only the second item can
+ * be a ballot.
+ */
 function readPair(first: string, second: string): VoteReading {
   const read = readBallotAndValue(first, second);
   if (!readBallot(second) || /^-\d/.test(first)) return read;
@@ -100,7 +111,10 @@ export function readFields(fields: readonly (readonly [Field, string])[]): VoteR
   return { ...read, form: 'fields', hasPromise: promise !== undefined };
 }
 
-/** `n_p=3 n_a=1 v_a=x` or `ballot 1, value x`. Null if the text is anything else. */
+/**
+ * Reads a vote with named fields, such as `n_p=3 n_a=1 v_a=x` or `ballot 1, value x`. Returns null
+ * for any other text.
+ */
 function readNamedFields(text: string): VoteReading | null {
   const words = split(text, /[\s,;:=|]+/).filter(Boolean);
   const fields: [Field, string][] = [];

@@ -15,19 +15,22 @@ export type StoreEntries = readonly (readonly [key: string, value: string | null
 type CallId = Pick<ClerkSession, 'clerk' | 'id'>;
 
 /**
- * The values that a failed check can show as evidence. A name has one meaning, whichever property
- * uses it. Unless its comment says otherwise, it is about the server that took the step.
+ * The values that a failed safety check can show as evidence. Each name has one meaning, whichever
+ * property uses it. "The server" in the comments below is the one that took the violating step.
  */
 export interface ComparableValues {
   // ---- quorums and proposals ----
 
-  /** The servers whose replies it counted, once for each time. */
+  /**
+   * The servers whose replies the server counted. A server appears once for each time that it was
+   * counted.
+   */
   readonly counted: readonly Address[];
-  /** The vote in the promise that it sent. */
+  /** The vote in the promise that the server sent. */
   readonly reportedVote: Vote | null;
-  /** The slot up to which its promise says that it has garbage-collected. */
+  /** The slot up to which the server has garbage-collected, according to its promise. */
   readonly reportedCleared: number;
-  /** The message on which it decided. */
+  /** The message that made the server decide. */
   readonly decidedOn: { readonly kind: ClusterMessage['kind']; readonly from: Address };
   /** The values that any server was asked to propose in the slot. */
   readonly requestedValues: readonly Value[];
@@ -35,23 +38,31 @@ export interface ComparableValues {
   readonly required: { readonly slot: number; readonly value: Value };
   /** A command that no client sent. */
   readonly unsent: Value;
-  /** The last slot in which it, or a server that it counted, has voted or decided. */
+  /**
+   * The last slot in which the server, or any server whose reply it counted, has voted or decided.
+   */
   readonly lastUsed: number;
   readonly lastProposed: number;
   readonly nextFree: number;
   readonly sent: ClusterMessage['kind'];
   readonly sentTwice: { readonly kind: ClusterMessage['kind']; readonly to: Address };
-  /** A request of a phase that its round had already reached. */
+  /**
+   * The kind of request that the server sent again, although its round had already reached that
+   * phase.
+   */
   readonly sentAgain: ClusterMessage['kind'];
-  /** The owner of the ballot that it used. */
+  /** The owner of the ballot that the server used. */
   readonly ballotOwner: Address;
-  /** The acceptors that it uses from a slot on. */
+  /** The acceptors that the server uses from a given slot on. */
   readonly acceptors: { readonly slot: number; readonly servers: readonly Address[] };
-  /** The acceptors that its decided reconfigurations give that slot. */
+  /**
+   * The acceptors that the slot should have, according to the reconfigurations that the server has
+   * decided.
+   */
   readonly requiredAcceptors: readonly Address[];
-  /** Those of the acceptors that have promised its ballot or a higher one. */
+  /** The acceptors that have promised the server's ballot or a higher one. */
   readonly followers: readonly Address[];
-  /** The servers that hold the lease besides it. */
+  /** The other servers that hold the lease at the same time as this server. */
   readonly otherHolders: readonly Address[];
 
   // ---- progress and garbage collection ----
@@ -61,12 +72,12 @@ export interface ComparableValues {
   readonly ownDone: number;
   /** The real Done of each server. */
   readonly done: Progress;
-  /** Its record of each server's Done. */
+  /** The server's own record of each server's Done. */
   readonly knownDone: Progress;
   /** The last slot that each server has ever applied. */
   readonly appliedBy: Progress;
   readonly discarded: number;
-  /** The slot up to which it has garbage-collected. */
+  /** The slot up to which the server has garbage-collected. */
   readonly cleared: number;
   readonly acceptorCleared: number;
   readonly announcedCleared: number;
@@ -75,23 +86,23 @@ export interface ComparableValues {
   readonly neededReplicas: number;
   readonly firstNonCleared: number;
   readonly lastNonEmpty: number;
-  /** A slot for which it has an entry. */
+  /** A slot for which the server still has an entry. */
   readonly kept: number;
   /** The slot that the step's message or call is about. */
   readonly heard: number;
-  /** A slot in which its acceptor's state changed. */
+  /** A slot in which the state of the server's acceptor changed. */
   readonly changed: number;
   readonly status: { readonly slot: number; readonly status: DslabsSlotStatus };
-  /** The slot up to which its log counts as applied. */
+  /** The slot up to which the server's log counts as applied. */
   readonly executed: number;
-  /** The slot up to which its store counts as applied. */
+  /** The slot up to which the server's key/value store counts as applied. */
   readonly applied: number;
   readonly slotIn: number;
   readonly slotOut: number;
   readonly window: number;
-  /** A slot whose decision it knows. */
+  /** A slot whose decision the server knows. */
   readonly decided: number;
-  /** A slot whose decision it does not know. */
+  /** A slot whose decision the server does not know. */
   readonly undecided: number;
   /** A slot in which nothing is chosen. */
   readonly unchosen: number;
@@ -99,23 +110,30 @@ export interface ComparableValues {
   // ---- the key/value service ----
 
   readonly store: StoreEntries;
-  /** What applying the chosen values up to a slot gives, each operation once. */
+  /**
+   * The store that results from applying the chosen values up to a slot, each operation only once.
+   */
   readonly logStore: { readonly upTo: number; readonly entries: StoreEntries };
-  /** Some of the replies in its cache. */
+  /** Some of the replies in the server's reply cache. */
   readonly replies: readonly ClerkSession[];
-  /** What the cache would hold in their place after applying the chosen values. */
+  /**
+   * The replies that the cache would hold instead of `replies` if the chosen values had been
+   * applied correctly.
+   */
   readonly logReplies: readonly ClerkSession[];
   /** A call that is chosen in two slots. */
   readonly chosenTwice: CallId & { readonly slots: readonly [number, number] };
-  /** The reply that it sent. */
+  /** The reply that the server sent to a client. */
   readonly answered: ClerkSession;
-  /** A call that it has not applied. */
+  /** A client call that the server has not applied. */
   readonly unappliedCall: CallId;
   /** A call that is not chosen in any slot. */
   readonly unchosenCall: CallId;
   /** The result that a client received. */
   readonly returned: ClerkSession;
-  /** The key's value after a valid order of the calls before that one. */
+  /**
+   * The value that the key has after a valid order of the calls that precede the offending call.
+   */
   readonly validValue: string | null;
 }
 
@@ -124,7 +142,7 @@ export type ComparedValues = Partial<ComparableValues>;
 
 interface Comparison {
   readonly now: ComparedValues;
-  /** The same values before the step, if the violation is that they changed. */
+  /** The compared values as they were before the step, if the violation is that they changed. */
   readonly before: ComparedValues;
 }
 

@@ -12,7 +12,7 @@ import { checksFromStepView, type StepChecks } from './stepChecks.ts';
 
 // Properties of acceptors that have one promised ballot for all slots.
 
-/** Read from a running server or from its disk. */
+/** An acceptor's promise and votes, read from a running server or from its disk. */
 interface Acceptor {
   readonly ballot: Ballot | null;
   readonly accepted: IntMap<Vote>;
@@ -75,7 +75,11 @@ function newVotes({ kept, is }: AcceptorStep): readonly (readonly [slot: number,
 const votes = ({ kept, is }: AcceptorStep) =>
   is.accepted !== kept?.accepted && is.accepted.size > 0;
 
-/** The strict form of A2: a P2A alone does not make an acceptor adopt its ballot. */
+/**
+ * The property that an acceptor votes only in a ballot that it has already promised. This is the
+ * strict form of PMMC's invariant A2, in which a P2A alone does not make an acceptor adopt its
+ * ballot.
+ */
 const strictAcceptGuardProperty = acceptorProperty(
   {
     id: 'MP-accept-guard',
@@ -131,7 +135,11 @@ const voteRequestedProperty = acceptorProperty(
   },
 );
 
-/** @param getAcceptor reads the acceptor from a server's state or disk; null if it has none */
+/**
+ * Creates the safety properties of an acceptor that has one promised ballot for all slots.
+ * @param getAcceptor reads the acceptor from a server's state or disk, or returns null if it has
+ *   none
+ */
 export function createFollowerProperties<R extends ServerData>(
   getAcceptor: (serverData: R) => Acceptor | null,
 ): readonly SafetyProperty[] {

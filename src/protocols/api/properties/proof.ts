@@ -30,9 +30,9 @@ export interface ViolationProof {
 export interface ProofQuorum {
   readonly did: 'voted' | 'promised';
   readonly ballot: Ballot;
-  /** Null for promises. */
+  /** The value that the acceptors voted for, or null if they promised. */
   readonly value: Value | null;
-  /** Ascending. */
+  /** The acceptors' addresses, in ascending order. */
   readonly acceptors: readonly Address[];
 }
 
@@ -42,7 +42,10 @@ export interface ServerEvidence {
   readonly did: 'voted' | 'promised' | 'asked' | 'learned' | 'began';
   readonly ballot: Ballot | null;
   readonly value: Value | null;
-  /** This is the server's state after the violating step, rather than something that it once did. */
+  /**
+   * Set if this describes the server's state after the violating step, rather than something that
+   * it once did.
+   */
   readonly isCurrent?: true;
 }
 
@@ -57,7 +60,10 @@ export interface MessagePattern {
 
 /** The part of a proof that a property supplies. */
 export type PartialProof = Partial<Omit<ViolationProof, 'nodes' | 'messages'>> & {
-  /** Nodes not already named in the other fields. */
+  /**
+   * Further servers and clerks involved in the violation, which the other fields do not already
+   * name.
+   */
   readonly nodes?: readonly Address[];
 };
 
@@ -101,12 +107,18 @@ export function intersectQuorums(a: ProofQuorum, b: ProofQuorum): readonly Addre
   return a.acceptors.filter((acceptor) => b.acceptors.includes(acceptor));
 }
 
-/** Names the ballot's owner, if that is not the server that uses it. */
+/**
+ * Returns the evidence that `server` used another server's ballot, which names the ballot's owner.
+ * The evidence is empty if `server` owns the ballot.
+ */
 export function compareOwner(ballot: Ballot, server: Address): RuleFacts {
   return compared(ballot.server === server ? {} : { ballotOwner: ballot.server });
 }
 
-/** Shows the `ballot` that `server` has just started, after the one that it used `before`, if any. */
+/**
+ * Returns the evidence for a violation about a server's ballots: the ballot that it used `before`,
+ * if any, and then the `ballot` that it has just started.
+ */
 export function proveByStartedBallots(
   _step: unknown,
   _facts: unknown,

@@ -4,8 +4,9 @@ import type { ClusterEvent, ObservedStep } from '../world.ts';
 import type { PartialProof, ViolationProof } from './proof.ts';
 
 /**
- * An `outcome` is what Paxos guarantees to its users, so violating one is harm. A `rule` exists to
- * protect an outcome, and a run may break it and come to no harm.
+ * The kind of a safety property. An `outcome` is something that Paxos guarantees to its users, such
+ * as agreement. A `rule` exists to protect an outcome, and a run may break it without any outcome
+ * being violated.
  */
 export type PropertyKind = 'outcome' | 'rule';
 
@@ -16,24 +17,30 @@ export const VIOLATION_TITLES: Readonly<Record<PropertyKind, string>> = {
 };
 
 export interface PropertyInfo {
-  /** As listed in `docs/rules.md`, for example "SD-agreement". */
+  /** The property's id as listed in `docs/rules.md`, for example "SD-agreement". */
   readonly id: string;
   readonly kind: PropertyKind;
   /** A one-sentence description. */
   readonly says: string;
   /** Aliases: the names of PMMC's invariants, or of equivalent properties in other protocols. */
   readonly alsoKnownAs?: readonly string[];
-  /** Applies to the key/value service, so it can be exercised only with clerks. */
+  /**
+   * Set if the property applies to the key/value service, so that only a run with clerks can
+   * exercise it.
+   */
   readonly needsClerks?: true;
-  /** Correct servers keep it only if no timer fires early and no server is suspended. */
+  /**
+   * Set if correct servers satisfy the property only as long as no timer fires early and no server
+   * is suspended.
+   */
   readonly assumesClocks?: true;
   /**
-   * `server`: the check reads only the acting node before and after, the event, the outcome, the
-   * facts and the number of servers. `cluster`: it also reads other servers. Neither reads messages
-   * in flight, timers or the time.
+   * What the check may read. With `server`, it reads only the acting node before and after the
+   * step, the event, the outcome, the history variables and the number of servers. With `cluster`,
+   * it also reads other servers. No check reads messages in flight, timers or the time.
    */
   readonly scope: 'server' | 'cluster';
-  /** The kind of node whose steps it checks. */
+  /** The kind of node whose steps the property checks. */
   readonly of: 'server' | 'clerk';
 }
 
@@ -46,20 +53,24 @@ export interface SafetyProperty extends PropertyInfo {
    */
   concerns(step: ObservedStep, facts: HistoryVariables): boolean;
   /**
-   * Returns null if the property holds, or else facts describing the violation. Those that the page
-   * is to show as evidence go through `compared`.
+   * Returns null if the property holds, or else facts describing the violation. Values that the
+   * page should show as evidence are wrapped with `compared`.
    */
   check(step: ObservedStep, facts: HistoryVariables): RuleFacts | null;
   /**
-   * For a rule whose harm no outcome describes: facts about that harm, or null. Once the rule is
-   * broken, this is asked at every step, whatever `concerns` says.
+   * Returns facts about the damage that breaking this rule has done, or null if there is none yet.
+   * Only a rule whose damage no `outcome` property covers needs this. Once the rule is broken, it
+   * is called at every step, regardless of `concerns`.
    */
   findHarm?(step: ObservedStep, facts: HistoryVariables): RuleFacts | null;
   /** Supplies evidence beyond what the step itself shows. */
   prove?(step: ObservedStep, facts: HistoryVariables, because: RuleFacts): PartialProof;
 }
 
-/** The first step that violated a property, or at which a broken rule did its harm. */
+/**
+ * The first step that violated a property, or the step at which an earlier broken rule led to a
+ * wrong outcome.
+ */
 export interface Violation {
   readonly property: string;
   readonly kind: PropertyKind;

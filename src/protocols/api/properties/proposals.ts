@@ -7,13 +7,13 @@ import type { ChecksAdapter, StepChecks } from './stepChecks.ts';
 
 // Properties of the commands that leaders propose, shared by the leader-based protocols.
 
-/** One step at one server. */
+/** What one step changed at one server, as the properties of proposals need it. */
 export interface ProposalStep {
   /** Slots whose vote or decision changed, ascending. */
   readonly changed: readonly number[];
   /** Slots whose leader proposal or vote count changed, ascending. */
   readonly proposalSlots: readonly number[];
-  /** After the step. */
+  /** The history variables after the step. */
   readonly facts: HistoryVariables;
 }
 

@@ -29,7 +29,10 @@ export function cacheLatestView<V>(createView: CreateView<V>): CreateView<V> {
   };
 }
 
-/** For checks on the server that took the step. `createView` returns null to skip a step. */
+/**
+ * Creates an adapter for checks that look at the server that took the step. `createView` returns
+ * null to skip a step.
+ */
 export function checksFromStepView<S extends { readonly server: Address }>(
   createView: CreateView<S | null>,
 ): ChecksAdapter<S> {
@@ -52,7 +55,7 @@ export function checksFromStepView<S extends { readonly server: Address }>(
   });
 }
 
-/** For checks on each slot that a step touches. */
+/** Creates an adapter for checks that run once for each slot that a step touches. */
 export function checksFromSlotViews<S extends { readonly seq: number; readonly server: Address }>(
   getViews: CreateView<readonly S[]>,
 ): ChecksAdapter<S> {

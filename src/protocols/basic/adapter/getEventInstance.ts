@@ -1,6 +1,9 @@
 import type { ObservedStep } from '../../api/world.ts';
 
-/** The instance named by an event. Null for environment, clerk and replica events. */
+/**
+ * Returns the instance that an event is about, or null for events of the environment, a clerk or a
+ * replica.
+ */
 export function getEventInstance({
   event,
   outcome,

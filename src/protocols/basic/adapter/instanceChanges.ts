@@ -18,7 +18,7 @@ function getStartedInstances({ before, after, outcome }: ObservedStep, server: n
   return seqs.filter((seq) => getInstance(was, seq) !== getInstance(is, seq));
 }
 
-/** Whether the proposer's value or ballot differs. */
+/** Whether the proposer's value or ballot differs between two states of an instance. */
 export function changesProposer(
   was: PaxosInstance | undefined,
   is: PaxosInstance | undefined,

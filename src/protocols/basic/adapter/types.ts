@@ -3,7 +3,7 @@ import type { BasicCall, BasicMessage, PaxosInstance, Peer } from '../index.ts';
 import type { ReplicaState } from '../kv/replica.ts';
 import type { BasicOptions } from './options.ts';
 
-/** Has a replica if the cluster has clerks. */
+/** The state of a basic Paxos server. It has a key/value replica if the cluster has clerks. */
 export type BasicServerState = Peer & { readonly replica?: ReplicaState };
 
 /** The durable part of a basic Paxos peer. */

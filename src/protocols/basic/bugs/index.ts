@@ -16,7 +16,10 @@ import { VALUE_SELECTION_BUGS } from './values.ts';
 
 export type { BasicBug } from './overrides.ts';
 
-/** Within each group, bugs that violate safety come first. */
+/**
+ * The bugs of basic Paxos, grouped by topic. Within each group, bugs that violate safety come
+ * first.
+ */
 export const BASIC_BUG_GROUPS: readonly BugGroup<BasicRules>[] = [
   { role: 'Acceptor', rules: ACCEPTOR_BUGS },
   { role: 'Which value', rules: VALUE_SELECTION_BUGS },
@@ -29,7 +32,9 @@ export const BASIC_BUG_GROUPS: readonly BugGroup<BasicRules>[] = [
 
 export const BASIC_BUGS: readonly BasicBug[] = BASIC_BUG_GROUPS.flatMap(({ rules }) => rules);
 
-/** Creates a peer with these bugs enabled. Its state does not record which they are. */
+/**
+ * Creates a peer with these bugs enabled. The peer's state does not record which bugs are enabled.
+ */
 export function createBasicPeer(
   settings: BasicSettings,
   bugs: readonly BasicBug[] = [],

@@ -22,7 +22,7 @@ type Server = InspectedServer<BasicTypes>;
 
 const KV_REPLICA: RoleDetails = { role: 'replica', blocks: [{ kind: 'keyValue' }] };
 
-/** A server's roles in one instance. */
+/** Returns the Inspector panel's details for a server's roles in one instance. */
 export function inspectServer(server: Server): ServerInspection {
   return {
     summary: [],
@@ -56,7 +56,10 @@ function describeLearner(server: Server): DetailBlock {
     : { kind: 'text', text: capitalize(terms.decided), value: formatShortEntry(decided) };
 }
 
-/** Proposer state is not stored on disk, so it is blank while the server is down. */
+/**
+ * Returns the Inspector panel's details for the proposer. There are none while the server is down,
+ * because proposer state is not stored on disk.
+ */
 function describeProposer(server: Server): readonly DetailBlock[] {
   const { state, slot, world } = server;
   const proposer = state ? getAt(state.instances, slot)?.proposer : undefined;
@@ -84,7 +87,7 @@ function describeProposer(server: Server): readonly DetailBlock[] {
   ];
 }
 
-/** The votes among which the proposer adopts one. */
+/** Lists the votes that the promises reported to the proposer, of which it adopts one. */
 function describeReports({ promises }: ProposerContext): readonly DetailBlock[] {
   const reports = promises.flatMap(({ from, vote }): Fact[] =>
     vote

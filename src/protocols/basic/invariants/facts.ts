@@ -77,7 +77,10 @@ function recordProposer(before: SlotFacts, step: ObservedStep, node: Address, at
   return known;
 }
 
-/** A server's promise to itself is not sent as a message. */
+/**
+ * Whether the server promised its own proposer's ballot in this step. Such a promise is not sent as
+ * a message, so it has to be read from the state.
+ */
 function isOwnPromise(
   { acceptor, proposer }: PaxosInstance,
   was: PaxosInstance | undefined,

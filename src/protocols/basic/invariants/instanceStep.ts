@@ -22,9 +22,9 @@ export interface InstanceStep {
   readonly step: ObservedStep;
   /** The acceptor's vote after the step. */
   readonly vote: Vote | null;
-  /** The acceptor cast that vote in this step. */
+  /** Whether the acceptor cast `vote` in this step. */
   readonly voted: boolean;
-  /** The proposer's value or ballot changed. */
+  /** Whether the proposer's value or ballot changed in this step. */
   readonly proposed: boolean;
 }
 
