@@ -4,7 +4,7 @@ import type { SlideDiagram } from '#engine/session/lesson/slideOptions';
 import { useElementSize } from '../design-system/useElementSize.ts';
 import { useDiagramSwitch } from './useDiagramSwitch.tsx';
 
-/** In px, like the heights below. */
+/** The gap between stacked diagrams, in px. The heights in this file are in px too. */
 const DIAGRAM_GAP = 7;
 
 export interface StackedDiagram {
@@ -15,13 +15,13 @@ export interface StackedDiagram {
 
 interface DiagramStackProps {
   readonly diagrams: readonly StackedDiagram[];
-  /** The one to show first if they take turns. */
+  /** The diagram to show first if there is space for only one at a time. */
   readonly preferred: SlideDiagram;
 }
 
 /**
- * Diagrams one above the other, each with its least height and a part of the rest. If the
- * slide is too low for that, they take turns.
+ * Stacks a slide's diagrams vertically. Each gets its minimum height plus a share of the remaining
+ * space. If the slide is too short for that, only one is shown at a time, with a button to switch.
  */
 export function DiagramStack({ diagrams, preferred }: DiagramStackProps): ReactNode {
   const [box, { width, height }] = useElementSize<HTMLDivElement>();
@@ -34,7 +34,8 @@ export function DiagramStack({ diagrams, preferred }: DiagramStackProps): ReactN
   return (
     <div ref={box} className="diagram-stack" style={{ gap: DIAGRAM_GAP }}>
       {shown.map(({ name, element, getMinHeight }) => (
-        // A diagram that is mounted anew is measured before it is painted.
+        // The key remounts the diagram when the layout changes, so that it is measured before it is
+        // painted.
         <div
           className="stacked-diagram"
           key={`${name} ${isMeasured} ${needed} ${takesTurns}`}

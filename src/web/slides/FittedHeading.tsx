@@ -5,12 +5,15 @@ const MIN_SCALE = 0.6;
 const SCALE_STEP = 0.05;
 
 interface FittedHeadingProps {
-  /** In em of the caption's font. */
+  /** The heading's height, in em of the caption's font. */
   readonly height: number;
   readonly children: ReactNode;
 }
 
-/** The room above a slide's diagrams. Its text shrinks to fit, so that the diagrams never move. */
+/**
+ * The fixed-height area for the text above a slide's diagrams. The text shrinks to fit, so that the
+ * diagrams never move.
+ */
 export function FittedHeading({ height, children }: FittedHeadingProps): ReactNode {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => (ref.current ? keepFitted(ref.current) : undefined), []);
@@ -28,7 +31,10 @@ export function FittedHeading({ height, children }: FittedHeadingProps): ReactNo
 const overflows = ({ scrollHeight, clientHeight }: Element): boolean =>
   scrollHeight > clientHeight + 4;
 
-/** Lowers the box's `--fit` until its text fits. False if it does not at the smallest size. */
+/**
+ * Lowers the box's `--fit` text scale until its text fits. Returns false if the text does not fit
+ * even at the smallest scale.
+ */
 export function shrinkToFit(box: HTMLElement): boolean {
   for (let scale = 1; scale >= MIN_SCALE; scale -= SCALE_STEP) {
     box.style.setProperty('--fit', scale.toFixed(2));
@@ -39,7 +45,10 @@ export function shrinkToFit(box: HTMLElement): boolean {
   return false;
 }
 
-/** Shrinks the text whenever it or its box changes. Returns a function to stop. */
+/**
+ * Fits a heading's text to its box now, and again whenever the text or the box changes. Returns a
+ * function that stops this.
+ */
 function keepFitted(heading: HTMLElement): () => void {
   const shrink = (): void => void shrinkToFit(heading);
   const [resizes, mutations] = [new ResizeObserver(shrink), new MutationObserver(shrink)];

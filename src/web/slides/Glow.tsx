@@ -7,7 +7,10 @@ function fadeOut(element: HTMLElement, now: SlideTransition | null): void {
   element.style.opacity = now ? (1 - easeQuadIn(getPhaseProgress(now))).toFixed(2) : '';
 }
 
-/** Lights up a server or cell that has just changed, until the transition's phase ends. */
+/**
+ * A fading highlight on a server or log cell that has just changed. It lasts until the current
+ * phase of the slide transition ends.
+ */
 export function Glow(): ReactElement {
   return <i ref={useTransitionStyle(fadeOut)} className="slide-glow" />;
 }

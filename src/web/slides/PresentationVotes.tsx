@@ -8,7 +8,10 @@ import { useSession } from '../hooks/useSession.ts';
 import { useTransitionFrame } from '../hooks/useTransition.ts';
 import type { SlideDisplay } from './useSlideDisplay.ts';
 
-/** There is room for them from the start, so that no cell moves when a ballot begins. */
+/**
+ * The number of ballot rows in a slide's votes diagram. Their space is reserved from the start, so
+ * that no cell moves when a ballot begins.
+ */
 const ROWS = 5;
 
 /** The votes in the slide's slot. A cell changes when the message that changes it arrives. */

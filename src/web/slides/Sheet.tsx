@@ -10,7 +10,10 @@ interface SheetProps {
   readonly children: ReactNode;
 }
 
-/** A slide without controls, at one size: a page of a PDF, a slide of a .pptx or a saved picture. */
+/**
+ * A slide rendered at a fixed size and without controls, for a PDF page, a .pptx slide or a saved
+ * image.
+ */
 export function Sheet({ ref, children }: SheetProps): ReactElement {
   return (
     <SheetContext value={true}>
@@ -21,7 +24,10 @@ export function Sheet({ ref, children }: SheetProps): ReactElement {
   );
 }
 
-/** Resolves when a sheet that has just been rendered has its fonts, and its diagrams have measured their boxes. */
+/**
+ * Resolves when a newly rendered export slide is ready to capture: its fonts have loaded, and its
+ * diagrams have measured their boxes.
+ */
 export async function waitUntilDrawn(sheet: Element): Promise<void> {
   await new Promise(requestAnimationFrame);
   await document.fonts.ready;

@@ -8,19 +8,26 @@ const CAPTION_LINE = 1.21;
 const OPTION_ROW = 1.5;
 const ANSWER_LINE = 0.8;
 const ANSWER_MARGIN = 0.75;
-/** For an option's letter and border, or for the words before a reason, in characters. */
+/**
+ * The extra width, in characters, that an answer option needs for its letter and border. It also
+ * covers the words that introduce an explanation.
+ */
 const OPTION_PADDING = 8;
 
 /**
- * The characters on a line of a caption and of an answer, and the limits of the height. A what-if
- * needs the minimum. Beyond the maximum, the text shrinks instead of the diagrams.
+ * For wide and tall screens: how many characters fit on a line of a caption and of an answer, and
+ * the limits of the heading's height in em. The minimum fits a "What if…" caption. Beyond the
+ * maximum, the text shrinks so that the diagrams do not have to.
  */
 const SCREENS = {
   wide: { caption: 74, answer: 120, min: 3 * CAPTION_LINE, max: 6.2 },
   tall: { caption: 33, answer: 44, min: 4 * CAPTION_LINE, max: 10 },
 };
 
-/** The room for the longest caption, question or answer of a run, estimated from their lengths. */
+/**
+ * Returns the height to reserve above a slide's diagrams, in em. It fits the run's longest caption,
+ * question or answer, as estimated from their character counts.
+ */
 export function getHeadingHeight(
   slides: readonly Pick<Slide, 'step' | 'text'>[],
   questions: readonly QuizQuestion[],

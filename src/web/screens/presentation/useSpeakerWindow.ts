@@ -6,16 +6,21 @@ import { getOwnUrl } from '../../services/url/pageUrl.ts';
 import { createSpeakerHash } from '../../services/url/urlHash.ts';
 import type { SpeakerWindowHandle } from './lecture/speaker/useSpeakerSync.ts';
 
-/** Stores the id shared with the speaker window, so that it survives a reload. */
+/**
+ * The storage key for the id shared with the speaker window, so that the pairing survives a reload.
+ */
 const PAIR_ID_KEY = 'speaker';
-/** Set while that window is open, so that a reload shows the audience no notes. */
+/**
+ * The storage key that is set while the speaker window is open, so that a reload does not show the
+ * notes to the audience.
+ */
 const CONNECTED_KEY = 'speaker.connected';
 
 interface SpeakerWindowControl {
-  /** Null until a window has been opened. */
+  /** The handle of the speaker window, or null until one has been opened. */
   readonly speaker: SpeakerWindowHandle | null;
   readonly isConnected: boolean;
-  /** Opens the window, or focuses it. */
+  /** Opens the speaker window, or focuses it if it is already open. */
   open(): void;
 }
 

@@ -7,14 +7,14 @@ import type { RolePseudocode } from '#protocols/shared/pseudocode';
 export interface ReferenceCode {
   /** The servers' roles and the client, without the lines of optional features. */
   readonly roles: readonly RolePseudocode[];
-  /** The names of those features. */
+  /** The names of the optional features whose lines are left out of `roles`. */
   readonly extensions: readonly string[];
   readonly legends: readonly string[];
 }
 
 export function getReferenceCode(protocol: ProtocolName): ReferenceCode {
   const allRoles = getPseudocodeWithClient(protocol);
-  // Roles that a slide shows together stand together here too.
+  // Keep the roles that a slide shows together next to each other here too.
   const roles = groups(allRoles, ({ page }) => page)
     .flatMap(([, onPage]) => onPage)
     .map((role) => ({ ...role, lines: role.lines.filter(({ extension }) => !extension) }))

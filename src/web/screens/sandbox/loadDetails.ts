@@ -1,2 +1,2 @@
-/** The panel and the row of Details, and the grid that can show their parts. */
+/** Downloads the code for the *Details* panel, its tool row, and the grid of panels. */
 export const loadDetails = () => import('./details/detailsParts.ts');

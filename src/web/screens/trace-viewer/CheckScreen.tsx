@@ -5,7 +5,10 @@ import { createHash } from '../../services/url/urlOptions.ts';
 import { CheckStartPage } from './CheckStartPage.tsx';
 import { ImportedView } from './ImportedView.tsx';
 
-/** "Check your lab": the imported files, or the start page if there are none. */
+/**
+ * The *Check your lab* screen. It shows the results for the imported log files, or the start page
+ * if there are none.
+ */
 export function CheckScreen() {
   const shown = useStore(useSessionPart('imported'));
   return (

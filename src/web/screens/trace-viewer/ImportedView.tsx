@@ -5,7 +5,10 @@ import { PatternEditorPage } from './PatternEditorPage.tsx';
 import { TraceViewer } from './TraceViewer.tsx';
 import { WaitingForFilesPage } from './WaitingForFilesPage.tsx';
 
-/** The screen for the user's own files. */
+/**
+ * Shows the page that fits the files that the user has imported: a checked trace, the pattern
+ * editor, a call history or a waiting page.
+ */
 export function ImportedView({ shown }: { shown: ImportedContent }) {
   return (
     <ErrorBoundary key={`${shown.type} ${'id' in shown ? shown.id : ''}`} name="The log">

@@ -10,13 +10,19 @@ const MAX_ENTRIES = 12;
 
 interface Props {
   readonly names: ShortNames;
-  /** The steps whose values and ballots are explained, the most important first. */
+  /** The log steps whose values and ballots the legend lists, with the most important first. */
   readonly steps: readonly ImportedStep[];
-  /** The slot whose reported votes are drawn; null if it is the last of each promise. */
+  /**
+   * The slot that the diagram shows, which selects the reported vote to list from each promise. If
+   * it is null, each promise's last vote is listed.
+   */
   readonly slot: number | null;
 }
 
-/** What the short names stand for, and where the originals differ. */
+/**
+ * A legend that maps the short names of values and ballots to their original text in the log. It
+ * highlights where similar values differ.
+ */
 export function NameKey({ names, steps, slot }: Props): ReactNode {
   const [isFull, setIsFull] = useState(false);
   const listVotes = (step: ImportedStep) =>

@@ -3,7 +3,10 @@ import { summarizeVerdicts } from '#coursework/lab-checker/verdict/verdictText';
 import { formatThousands } from '#protocols/shared/ruleText';
 import { getVerdictLabel } from './verdict/VerdictBadge.tsx';
 
-/** Beyond this distance from the shown run, only violations, warnings and failed tests are listed. */
+/**
+ * How many runs on each side of the selected one the picker lists. Further away, it lists only runs
+ * with a violation, a warning or a failed test.
+ */
 const RUN_RADIUS = 100;
 
 interface Props {

@@ -42,7 +42,10 @@ interface Props {
   readonly runIndex: number;
 }
 
-/** What the user chose. The rest follows the verdict, which may change while files are watched. */
+/**
+ * The choices that the user has made in the run viewer. Anything unset is derived from the verdict,
+ * which can change while the log files are being watched.
+ */
 interface Choices {
   readonly violation?: Pick<ImportedViolation, 'property' | 'line'>;
   readonly filter?: StepFilter | undefined;
@@ -51,7 +54,10 @@ interface Choices {
   readonly quote?: string | undefined;
 }
 
-/** One run. It opens on the proof of its leading violation, on the line that its verdict names, or at its last line. */
+/**
+ * Shows one run of an imported log. It opens on the proof of the run's main violation. Without one,
+ * it opens on the line that the verdict mentions, or else on the last line.
+ */
 export function RunViewer({ imported, runIndex }: Props) {
   const run = imported.log.runs[runIndex] as CheckedRun;
   const verdict = imported.log.verdict.runs[runIndex] as RunVerdict;
@@ -65,7 +71,7 @@ export function RunViewer({ imported, runIndex }: Props) {
     () => getFinding(checkResult, choices.violation?.property, choices.violation?.line),
     [checkResult, choices.violation],
   );
-  // The lines of clients are not steps.
+  // A violation about clients cites their log lines, which are not steps and so cannot be drawn.
   const drawn = finding && !isAboutClients(finding.violation) ? finding : undefined;
   const proof = useMemo(
     () => (drawn ? findProofSteps(run, index, drawn) : NONE),
@@ -176,7 +182,10 @@ export function RunViewer({ imported, runIndex }: Props) {
     }
   }
 
-  /** Those of the card come first, then those that the diagram draws around the selected line. */
+  /**
+   * Returns the steps whose values and ballots the legend lists. Those of the violation's proof
+   * come first, followed by those that the diagram draws around the selected line.
+   */
   function listKeySteps(): ImportedStep[] {
     const latest = (steps: readonly number[]) =>
       sliceAround(steps, last + 1, KEY_LOOKBACK, 0).reverse();
@@ -259,9 +268,15 @@ export function RunViewer({ imported, runIndex }: Props) {
 }
 
 const DIAGRAMS: readonly DiagramName[] = ['Votes', 'Timeline', 'Log'];
-/** How many earlier steps have their values and ballots in the key. */
+/**
+ * How many steps before the selected line are searched for values and ballots to list in the
+ * legend.
+ */
 const KEY_LOOKBACK = 200;
-/** The same for the log's slots on each side of the selected one. */
+/**
+ * How many slots on each side of the selected one have their values and ballots in the legend,
+ * while the *Log* diagram is open.
+ */
 const KEY_SLOTS = 4;
 const ALL: StepFilter = { type: 'all' };
 const NO_HEARTBEATS: StepFilter = { type: 'no-heartbeats' };

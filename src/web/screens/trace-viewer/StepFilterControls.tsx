@@ -6,13 +6,19 @@ import type { StepFilter, StepIndex } from './model/stepFilters.ts';
 interface Props {
   readonly index: StepIndex;
   readonly filter: StepFilter;
-  /** The violation that the explanation is about, if there is one. */
+  /**
+   * The violation that the *Explanation* filter shows. Without a violation, that filter is not
+   * offered.
+   */
   readonly violation: ImportedViolation | undefined;
   readonly selectedSlot: number | null;
   onChange(filter: StepFilter): void;
 }
 
-/** How many slots on each side of the current one are offered. Find reaches the others. */
+/**
+ * How many slots on each side of the current one the filter offers. The user can reach the others
+ * with the search field.
+ */
 const SLOT_RADIUS = 200;
 
 export function StepFilterControls({ index, filter, violation, selectedSlot, onChange }: Props) {

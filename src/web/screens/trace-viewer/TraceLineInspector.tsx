@@ -11,12 +11,18 @@ interface Props {
   readonly index: StepIndex;
   readonly selectedStep: number;
   readonly names: ShortNames;
-  /** Given while the selection keeps the view from following a watched log. */
+  /**
+   * Clears the selection, so that the view follows a watched log file again. It is given only while
+   * a selected line is keeping the view from following.
+   */
   readonly onFollow: (() => void) | undefined;
   onSelect(step: number): void;
 }
 
-/** The selected line: its original text and its causes. */
+/**
+ * A panel that shows the original text of the selected log line, and the earlier lines that caused
+ * it.
+ */
 export function TraceLineInspector({
   imported,
   index,

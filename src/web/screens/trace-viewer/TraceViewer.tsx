@@ -8,7 +8,10 @@ import { RunSelect } from './RunSelect.tsx';
 import { RunViewer } from './RunViewer.tsx';
 import { TraceViewerHeader } from './TraceViewerHeader.tsx';
 
-/** A checked trace: its runs with their verdicts, and one run in detail. */
+/**
+ * Shows an imported log after it has been checked: a picker with each run's verdict, and the
+ * selected run in detail.
+ */
 export function TraceViewer({ imported }: { imported: ImportedContent & OpenedTrace }) {
   const store = useSessionPart('imported');
   const { files, log, watch } = imported;

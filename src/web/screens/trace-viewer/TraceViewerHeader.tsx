@@ -5,7 +5,10 @@ import { OpenFileButton } from '../../components/buttons/OpenFileButton.tsx';
 import { useSessionPart } from '../../hooks/useSession.ts';
 import './traceViewer.css';
 
-/** Names the imported content, with buttons to replace or close it. */
+/**
+ * The header of *Check your lab*. It names the imported files, and has buttons to open other files
+ * or close these.
+ */
 export function TraceViewerHeader({ tools, children }: { tools?: ReactNode; children: ReactNode }) {
   const imported = useSessionPart('imported');
   const isClusterBehind = useStore(useSessionPart('layout'), ({ view }) => view !== 'check');

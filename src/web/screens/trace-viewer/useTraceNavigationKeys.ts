@@ -4,7 +4,10 @@ import { useWindowKeys } from '../../design-system/useWindowKeys.ts';
 const KEY_HANDLING_ELEMENTS =
   'input:not([type="checkbox"]), select, textarea, [tabindex="0"].log-scroller, dialog, [role="menu"], [role="tab"]';
 
-/** In lines. Presentation clickers send PageUp and PageDown. */
+/**
+ * How many log lines each key moves the selection by. Presentation clickers send PageUp and
+ * PageDown.
+ */
 const KEY_OFFSETS: Readonly<Record<string, number>> = {
   ArrowRight: 1,
   PageDown: 1,

@@ -7,7 +7,10 @@ import { ArgumentFigure } from './proof/ArgumentFigure.tsx';
 import { CasesFigure } from './proof/CasesFigure.tsx';
 import { ChosenFigure, InductionFigure, NotChosenFigure } from './proof/MajorityFigure.tsx';
 
-/** Each figure fills the box that it is given, on the screen and in thumbnails. */
+/**
+ * The component for each prepared figure that a slide can name. Each fills the box that it is
+ * given, both on screen and in thumbnails.
+ */
 export const FIGURES: Readonly<Record<FigureName, ComponentType<FigureProps>>> = {
   ...FIXED_FIGURES,
   'proof-cases': CasesFigure,

@@ -8,15 +8,24 @@ import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 
 export interface SlideMode {
   readonly layout: 'reading' | 'lecture';
-  /** Someone follows the course alone, and gets its notes in either layout. */
+  /**
+   * Whether the user is studying the course alone rather than giving a lecture. Such a reader sees
+   * each slide's notes in either layout.
+   */
   readonly hasReader: boolean;
-  /** A choice gets its verdict at once: for such a reader, and for one who opened a user's lesson by its link. */
+  /**
+   * Whether a quiz answer is marked right or wrong as soon as it is chosen. This is so for someone
+   * who studies the course alone, or who opened a user-written lesson from its link.
+   */
   readonly judgesChoices: boolean;
-  /** Null where slides are always large: in embeds, and outside the tour and the lessons. */
+  /**
+   * Toggles the *Large slides* setting. It is null where slides are always large: in embeds, and in
+   * anything other than the tour or a course lesson.
+   */
   readonly toggleLargeSlides: (() => void) | null;
 }
 
-/** A large slide in front of a class. */
+/** The mode for showing large slides to a class, without notes or immediate feedback on answers. */
 export const LECTURE_MODE: SlideMode = {
   layout: 'lecture',
   hasReader: false,
@@ -29,8 +38,10 @@ export const SlideModeContext = createContext(LECTURE_MODE);
 export const useSlideMode = (): SlideMode => useContext(SlideModeContext);
 
 /**
- * Only the tour and the course's lessons are read. Signs of a lecture switch on Large slides, but
- * they are only a guess, so the user can switch it off for as long as they last.
+ * Chooses between the self-study layout and the lecture layout. Only the tour and the course's
+ * lessons have a self-study layout. Full screen, the projector theme or a speaker window suggests a
+ * lecture, and turns on *Large slides*. That is only a guess, so the user can override it until the
+ * lecture ends.
  */
 export function useChooseSlideMode(hasSpeaker: boolean): SlideMode {
   const page = useSessionPart('layout');
@@ -64,7 +75,10 @@ export function useChooseSlideMode(hasSpeaker: boolean): SlideMode {
   }, [page, layout, hasReader, judgesChoices, canBeRead, isLecturing, isLarge]);
 }
 
-/** A browser window that fills the screen does not count, since many people use a laptop that way. */
+/**
+ * Whether the page is in full screen through the Fullscreen API. A browser window that fills the
+ * screen does not count, because many people use a laptop that way.
+ */
 const isPageFullScreen = (): boolean => Boolean(document.fullscreenElement);
 
 function subscribeToFullScreen(onChange: () => void): () => void {

@@ -3,7 +3,7 @@ import { isBeforePaxos } from '#engine/scenario/course/isBeforePaxos';
 import { narrateForPresentation } from '#engine/session/views/presentationViews';
 import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 
-/** The last event, in the words of the course. */
+/** Returns a sentence that describes the latest event, worded for the course's slides. */
 export function useEventNarration(): string {
   const { recordAt, snapshotAt, summaryAt } = useSessionPart('record');
   return useSession(({ scenario, snapshot, preferences, eventIndex }) => {

@@ -5,7 +5,10 @@ const IDLE_MS = 2500;
 const FADING_BUTTON =
   ':fullscreen [aria-haspopup], [data-quiet] :is(button, [type="radio"]):not([data-stays])';
 
-/** True until the pointer is used, and again once it has rested for a moment. */
+/**
+ * Whether the pointer is idle. It is true until the pointer is first used, and again after
+ * `IDLE_MS` without pointer activity.
+ */
 export function usePointerIdle(): boolean {
   const [isIdle, setIdle] = useState(true);
   useEffect(() => {

@@ -1,12 +1,15 @@
 import { useLayoutEffect } from 'react';
 import { usePageSession } from '../../../hooks/useSession.ts';
 
-/** scripts/build/restingPointer.mjs turns every `:hover` rule off inside this attribute. */
+/**
+ * The attribute that is set on the root element to suspend hover effects.
+ * scripts/build/restingPointer.mjs rewrites every CSS `:hover` rule to be off while it is set.
+ */
 const RESTING = 'data-pointer-resting';
 
 /**
- * After a step, something else may be under the pointer. Hover effects wait until the pointer
- * moves.
+ * Suspends hover effects after each step of the presentation, until the pointer moves. A step may
+ * put a different element under a pointer that has not moved.
  */
 export function useRestingPointer(): void {
   const { store, order, hover } = usePageSession();

@@ -1,7 +1,10 @@
 import { useStore } from 'zustand';
 import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 
-/** The slide count and current slide index of the playlist or, without one, of the lesson. */
+/**
+ * Returns the number of slides and the index of the current one. They refer to the playlist if one
+ * is open, and otherwise to the lesson.
+ */
 export function useSlideProgress(): { readonly slides: number; readonly slide: number } {
   const playlist = useStore(useSessionPart('order'));
   const lesson = useSession((state) => state.lesson);

@@ -12,9 +12,12 @@ export interface PosedQuestion {
 interface SlideQuestions {
   /** The question that is being asked. */
   readonly open: PosedQuestion | null;
-  /** Those that Next has passed on its way to this slide. */
+  /**
+   * The questions that came just before the current slide, and that the user has moved past with
+   * *Next*.
+   */
   readonly passed: readonly PosedQuestion[];
-  /** The last of them, if it was left without an answer. */
+  /** The last question in `passed`, if the user moved past it without answering. */
   readonly skipped: QuizQuestion | null;
 }
 

@@ -3,7 +3,10 @@ import { useClickWord } from '../../../design-system/useClickWord.ts';
 import { useDeckSlide } from '../../../hooks/useDeckSlide.ts';
 import { useAttempt } from './useAttempt.ts';
 
-/** How to start a what-if on this slide. Null where none is possible. */
+/**
+ * Returns a hint on how to change the run on this slide, such as "Click a message to drop it…".
+ * Returns null if the slide's run cannot be changed.
+ */
 export function useWhatIfHint(options: SlideOptions): string | null {
   const { textSlide, isPending } = useDeckSlide();
   const hasAttempt = useAttempt() !== null;
@@ -14,7 +17,7 @@ export function useWhatIfHint(options: SlideOptions): string | null {
 }
 
 function describeTargets({ diagrams, picture }: SlideOptions): string {
-  // A line breaks after the comma.
+  // The non-breaking space makes the line break after the comma.
   if (diagrams.includes('cluster')) return 'a message to drop it, a\u00a0server to crash it';
   if (!diagrams.includes('timeline') || picture === 'instances')
     return 'a server’s name to crash it';

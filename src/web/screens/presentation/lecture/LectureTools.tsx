@@ -14,8 +14,9 @@ const loadDialogs = () => loadCode(() => import('./index.ts'));
 const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown'];
 
 /**
- * The lecturer's tools around the presentation: slide overview, handout and speaker window. They
- * are downloaded at the first input, because the browser's Print command cannot wait.
+ * Loads the lecturer's tools: the slide overview, the handout and the speaker window. They are
+ * downloaded on the user's first input, because the browser's Print command cannot wait for a
+ * download.
  */
 export function LectureTools({ presentation, speaker }: LectureToolsProps): ReactNode {
   const { reportError, openForm } = usePageSession();
@@ -38,7 +39,7 @@ export function LectureTools({ presentation, speaker }: LectureToolsProps): Reac
     }
     for (const type of INPUT_EVENTS)
       window.addEventListener(type, load, { capture: true, signal: listening.signal });
-    // Presenting a run has taken an input already.
+    // To present their own run, the user must have given some input already.
     if (isOpen || isOwnRun) load();
     return () => listening.abort();
   }, [code, isOpen, isOwnRun, ui, openForm, reportError]);

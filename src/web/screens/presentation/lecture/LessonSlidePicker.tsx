@@ -12,7 +12,10 @@ import { isPlaylistDraft } from '../../../services/saving/savedRun.ts';
 import { FIRST_LESSON_ID } from '../../../services/url/initialView.ts';
 import { SlideText, SlideThumbnail } from '../deck/SlideThumbnail.tsx';
 
-/** Tells a draft's id from a scenario's. */
+/**
+ * The prefix of a draft's id in the lesson list, which distinguishes it from the id of a built-in
+ * scenario.
+ */
 const DRAFT = 'draft:';
 
 interface LessonSlidePickerProps {
@@ -93,7 +96,10 @@ export function LessonSlidePicker({ playlist, onAdd }: LessonSlidePickerProps) {
   );
 }
 
-/** The user's lessons, the course's, and every other scenario that has slides. */
+/**
+ * Returns the groups of lessons from which slides can be added: the user's drafts, the course's
+ * lessons, and all other scenarios that have slides.
+ */
 function useLessonGroups() {
   const { scenarios, drafts } = usePageSession();
   const { catalogue } = scenarios;

@@ -35,7 +35,10 @@ import { TextSlideFields } from './TextSlideFields.tsx';
 
 const UNTITLED = 'Untitled playlist';
 
-/** A playlist needs a title, also while its field is empty. */
+/**
+ * Returns the typed playlist title, or a default while the field is blank, because a playlist must
+ * have a title.
+ */
 const toTitle = (typed: string): string => (typed.trim() ? typed : UNTITLED);
 
 /**
@@ -45,9 +48,11 @@ const toTitle = (typed: string): string => (typed.trim() ? typed : UNTITLED);
 export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist }) {
   const session = usePageSession();
   const list = useRef<HTMLOListElement>(null);
-  /** Ascending indexes. */
+  /** The indexes of the selected slides, in ascending order. */
   const [selected, setSelected] = useState<readonly number[]>([]);
-  /** Where a range that is selected with Shift begins. */
+  /**
+   * The index of the slide that was clicked last, from which a Shift-click extends the selection.
+   */
   const anchor = useRef<number>(null);
   const dragged = useRef<readonly number[]>(null);
   const [dropBefore, setDropBefore] = useState<number | null>(null);
@@ -60,7 +65,10 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
   const [undone, redone] = [getPlaylistBeforeEdit(playlist), getPlaylistBeforeUndo(playlist)];
   const getRow = (at = -1) => list.current?.children[at];
 
-  /** Renders at once, so that the caller can scroll or focus. */
+  /**
+   * Replaces the playlist and the selection. It renders synchronously, so that the caller can then
+   * scroll to or focus a row.
+   */
   function show(next: LoadedPlaylist, selection: readonly number[] = []): void {
     flushSync(() => {
       updatePlaylist(session, next);
@@ -113,7 +121,10 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
     getRow(moved.indexes[0])?.scrollIntoView({ block: 'nearest' });
   }
 
-  /** The focus follows the slide, so that pressing again moves it further. */
+  /**
+   * Moves a slide up or down by one position. The focus follows the slide, so that pressing the
+   * button again moves it further.
+   */
   function moveByOne(at: number, by: -1 | 1): void {
     move([at], by < 0 ? at - 1 : at + 2);
     getRow(at + by)
@@ -306,7 +317,10 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
   );
 }
 
-/** Why a playlist could not be opened again, or null. */
+/**
+ * Returns an error message if the playlist is too large to be opened again after saving, or null if
+ * it is fine.
+ */
 function findSizeProblem(playlist: LoadedPlaylist): string | null {
   if (playlist.slides.length > MAX_PLAYLIST_SLIDES)
     return `A playlist holds at most ${MAX_PLAYLIST_SLIDES} slides.`;

@@ -4,7 +4,7 @@ import { SlidePositionSelect } from './SlidePositionSelect.tsx';
 
 interface PlaylistSelectionBarProps {
   readonly slides: Slides;
-  /** Ascending indexes. */
+  /** The indexes of the selected slides, in ascending order. */
   readonly selected: readonly number[];
   onSelect(indexes: readonly number[]): void;
   onMove(before: number): void;
@@ -12,7 +12,10 @@ interface PlaylistSelectionBarProps {
   readonly children: ReactNode;
 }
 
-/** Selects whole lessons, and moves or removes the selected slides. */
+/**
+ * The playlist editor's toolbar for selecting a whole lesson's slides, and for moving or removing
+ * the selected slides.
+ */
 export function PlaylistSelectionBar(props: PlaylistSelectionBarProps): ReactElement {
   const { slides, selected, onSelect, onMove, onRemove, children } = props;
   const [before, setBefore] = useState<number | null>(null);

@@ -3,7 +3,10 @@ import type { ReactElement } from 'react';
 interface SlidePositionSelectProps {
   readonly label: string;
   readonly length: number;
-  /** The index of the slide that follows; null for the end. */
+  /**
+   * The selected position, as the index of the slide that follows it. Null means the end of the
+   * playlist.
+   */
   readonly before: number | null;
   onChange(before: number | null): void;
 }

@@ -7,13 +7,16 @@ import './textSlide.css';
 
 interface TextSlideBodyProps {
   readonly slide: TextSlide;
-  /** Where its links open. */
+  /** The `target` attribute for the links in the slide's text. */
   readonly target?: '_blank' | undefined;
-  /** Shown below the text. */
+  /** Extra content to show below the slide's text. */
   readonly children?: ReactNode;
 }
 
-/** A title or text slide, on screen, in thumbnails and in the handout. Sized by its font. */
+/**
+ * Renders the content of a title or text slide, on screen, in thumbnails and in the handout.
+ * Everything scales with the inherited font size.
+ */
 export function TextSlideBody({ slide, target, children }: TextSlideBodyProps): ReactNode {
   const lesson = findLesson(slide.lesson);
   const { opening, sections } = splitAtSubheadings(slide.text);
@@ -64,7 +67,10 @@ function TextBlocks({ text, target }: TextProps): ReactNode {
   });
 }
 
-/** Text is untrusted, so a link can lead only to a scenario of this page. */
+/**
+ * Matches a Markdown link to a scenario, such as `[text](#scenario=id)`. Slide text is untrusted,
+ * so no other links are recognized.
+ */
 const SCENARIO_LINK = /\[([^[\]]+)\]\(#scenario=([\w/-]+)\)/;
 
 function LinkedText({ text, target }: TextProps): ReactNode {

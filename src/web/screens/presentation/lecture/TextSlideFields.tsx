@@ -3,12 +3,15 @@ import type { TextSlide } from '#engine/session/lesson/playlistSlides';
 
 interface TextSlideFieldsProps {
   readonly slide: TextSlide;
-  /** From 1. */
+  /** The slide's number in the playlist, starting at 1. */
   readonly number: number;
   onChange(slide: TextSlide): void;
 }
 
-/** Editing a lesson's title or recap makes it a slide of the playlist's own. */
+/**
+ * The fields for editing a title or text slide in a playlist. Editing a lesson's title or recap
+ * slide detaches it from that lesson.
+ */
 export function TextSlideFields({ slide, number, onChange }: TextSlideFieldsProps) {
   const { lesson: _lesson, ...own } = slide;
   const headingName = slide.kind === 'title' ? 'Title' : 'Heading';

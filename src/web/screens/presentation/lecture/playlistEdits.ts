@@ -5,8 +5,9 @@ import { isRunSlide, type LoadedSlide } from '#engine/session/lesson/playlistSli
 export type Slides = readonly LoadedSlide[];
 
 /**
- * Gathers the slides at `indexes` in front of the slide at `before`, which may be the length.
- * @returns the new order, and the indexes of those slides in it
+ * Moves the slides at `indexes` so that they are together, in front of the slide at index `before`.
+ * Pass the list's length as `before` to move them to the end.
+ * @returns the reordered slides, and the new indexes of the moved ones
  */
 export function moveSlides<T>(
   slides: readonly T[],
@@ -24,7 +25,10 @@ export function moveSlides<T>(
 export const removeSlides = <T>(slides: readonly T[], indexes: readonly number[]): readonly T[] =>
   slides.filter((_, at) => !indexes.includes(at));
 
-/** The indexes of each lesson's slides, by its title. A text between two of them counts too. */
+/**
+ * Returns the indexes of each lesson's slides in a playlist, keyed by the lesson's title. A text
+ * slide between two slides of the same lesson counts as part of that lesson.
+ */
 export function groupByLesson(slides: Slides): ReadonlyMap<string, readonly number[]> {
   const titles = slides.map(getLessonTitle);
   const groups = new Map<string, readonly number[]>();
@@ -44,7 +48,10 @@ function getLessonTitle(slide: LoadedSlide): string | undefined {
 
 interface Edit {
   readonly before: LoadedPlaylist;
-  /** The field that was typed in, if any. */
+  /**
+   * The name of the text field that this edit was typed in, if any. Consecutive typing in one field
+   * is undone as one edit.
+   */
   readonly field: string | undefined;
 }
 
@@ -53,8 +60,10 @@ const edits = new WeakMap<Slides, Edit>();
 const undone = new WeakMap<Slides, LoadedPlaylist>();
 
 /**
- * Typing on in one field is a single edit, unless an undo came between.
- * @returns the edited playlist, with a list of slides of its own even if only the title changed
+ * Applies a change to a playlist and records it for undo. Consecutive typing in one field counts as
+ * a single edit, unless an undo came in between.
+ * @returns the edited playlist. It always has a new `slides` array, because the undo history is
+ *   keyed by that array.
  */
 export function recordEdit(
   before: LoadedPlaylist,

@@ -4,7 +4,10 @@ import type { Challenge } from '#engine/scenario/format/types';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide, type LoadedSlide } from '#engine/session/lesson/playlistSlides';
 
-/** The questions after a slide, provided that the playlist continues with the same lesson. */
+/**
+ * Returns the quiz questions that follow a slide. There are none if the playlist skips the lesson's
+ * next slide, which would give the answers.
+ */
 export function getQuestionsAfterSlide(
   { slides }: LoadedPlaylist,
   at: number,
@@ -27,13 +30,19 @@ export function getQuestionsAfterSlide(
 export const isLastOfRun = (slide: LoadedSlide | undefined): boolean =>
   isRunSlide(slide) && slide.index === getSlides(slide.scenario).length - 1;
 
-/** The exercise that starts on a slide, if any: a scenario's last slide states its task. */
+/**
+ * Returns the exercise that starts on a slide, as a list of zero or one. A scenario's exercise
+ * starts on its last slide, which states the task.
+ */
 export function getExercisesAtSlide(slide: LoadedSlide): readonly Challenge[] {
   const challenge = isRunSlide(slide) && slide.scenario.challenge;
   return challenge && isLastOfRun(slide) ? [challenge] : [];
 }
 
-/** Notes in the playlist override those in the lesson. */
+/**
+ * Returns the speaker notes of the slide at index `at`. Notes written in the playlist override
+ * those in the lesson.
+ */
 export function getSpeakerNotes({ slides }: LoadedPlaylist, at: number): string {
   const here = slides[at];
   if (!isRunSlide(here)) return here?.notes ?? '';

@@ -11,7 +11,10 @@ interface LessonHeaderToolsProps {
   readonly presentation: PresentationContext;
 }
 
-/** Large slides comes last, so that it stays under the pointer when the other tools move to the slide's bar. */
+/**
+ * A lesson's tools in the page header. *Large slides* comes last, so that it stays under the
+ * pointer when pressing it moves the other tools to the bar below the slide.
+ */
 export function LessonHeaderTools({ presentation }: LessonHeaderToolsProps): ReactNode {
   const { layout, hasReader, toggleLargeSlides } = useSlideMode();
   // In a smaller window it would enlarge nothing, so only the Present menu has it.

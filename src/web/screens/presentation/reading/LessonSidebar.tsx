@@ -20,7 +20,10 @@ import { createHash, getHomeUrlOptions } from '../../../services/url/urlOptions.
 import { useWhatIfHint } from '../hooks/useWhatIfHint.ts';
 import './lessonSidebar.css';
 
-/** The lesson's title and outline, and the ways on from it. */
+/**
+ * The sidebar of the self-study layout, with the lesson's title, its outline and links to other
+ * lessons.
+ */
 export function LessonSidebar({ options }: { readonly options: SlideOptions }): ReactNode {
   const deck = useStore(useSessionPart('order'));
   const { showHome } = useSessionPart('screens');
@@ -64,7 +67,10 @@ export function LessonSidebar({ options }: { readonly options: SlideOptions }): 
   );
 }
 
-/** Leads from a former version of a lesson or the tour, which old links open, to the current one. */
+/**
+ * A link to the current version of a lesson or of the tour. It is shown only in an earlier version,
+ * which old links still open.
+ */
 function CurrentVersionLink({ versionId }: { readonly versionId: string }): ReactNode {
   const current = listDeckVersions(versionId).at(-1);
   if (!current || current.id === versionId) return null;

@@ -10,7 +10,7 @@ import { getQuestionsAfterSlide } from '../lecture/slideExtras.ts';
 
 interface MissedQuestion {
   readonly question: QuizQuestion;
-  /** The index of the slide that it follows. */
+  /** The index of the slide that this question follows. */
   readonly at: number;
 }
 
@@ -22,7 +22,10 @@ function listMissedQuestions(deck: ActivePlaylist, answers: QuizAnswers): Missed
   );
 }
 
-/** On a recap: links to the questions that the reader got wrong or skipped in this visit. */
+/**
+ * Links to the quiz questions that the reader got wrong or skipped in this visit. They are shown on
+ * a lesson's final recap slide.
+ */
 export function MissedQuestions({ deck }: { readonly deck: ActivePlaylist }): ReactNode {
   const { answers, goToQuestion } = useSessionPart('lessonPlayer');
   const missed = listMissedQuestions(deck, useStore(answers));

@@ -6,7 +6,11 @@ import { LessonLink } from '../../../components/LessonLink.tsx';
 import { PuzzleLink } from '../../../components/puzzles/PuzzleLink.tsx';
 import { SHORT_PATH } from '../../../services/course/courseLength.ts';
 
-/** On a recap: the lesson that follows and, where the short path skips it, that path's next one. The tour also offers the puzzles. */
+/**
+ * The links on a lesson's final recap slide. They lead to the next lesson and, if the course's
+ * short path skips that lesson, to the next one on the short path. The tour's recap also links to
+ * the puzzles.
+ */
 export function NextLessons({ deckId }: { readonly deckId: string }): ReactNode {
   const next = findNextLesson(deckId);
   if (!next) return null;

@@ -5,8 +5,9 @@ import { useReaderNote } from './useReaderNote.tsx';
 import './noteIfRoom.css';
 
 /**
- * A reader's note in a window that is too small for the reading layout. It takes only the room that
- * the text above it leaves, so the picture keeps its size. If that is too little, Why? opens the note.
+ * Shows the slide's note to a self-study reader whose window is too small for the reading layout.
+ * The note uses only the space left over below the caption, so the diagram keeps its size. If it
+ * does not fit, it is hidden and the *Why?* button opens it.
  */
 export function NoteIfRoom(): ReactNode {
   const { layout, hasReader } = useSlideMode();

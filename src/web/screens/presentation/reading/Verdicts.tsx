@@ -8,7 +8,10 @@ interface ChoiceVerdictProps {
   readonly chosen: number;
 }
 
-/** Whether the reader's choice is right, and why. A reason follows the option that it is about. */
+/**
+ * Shows whether the reader's answer to a quiz question is right, and why. Each explanation is
+ * placed after the option that it is about.
+ */
 export function ChoiceVerdict({ question, chosen }: ChoiceVerdictProps): ReactNode {
   const isRight = chosen === question.answer;
   const reason = explainAnswer(question, chosen);
@@ -42,7 +45,10 @@ interface SkippedVerdictProps {
   readonly showsReason: boolean;
 }
 
-/** The caption has moved on, so the answer repeats its question. */
+/**
+ * Shows the answer to a quiz question that the reader skipped. It repeats the question, because the
+ * caption has already moved on to the next slide.
+ */
 export function SkippedVerdict({ question, showsReason }: SkippedVerdictProps): ReactNode {
   return (
     <section className="presentation-question" aria-label="Answer">

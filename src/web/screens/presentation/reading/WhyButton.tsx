@@ -5,7 +5,10 @@ import { useSlideProgress } from '../hooks/useSlideProgress.ts';
 import { useSlideQuestions } from '../hooks/useSlideQuestions.ts';
 import { useReaderNote } from './useReaderNote.tsx';
 
-/** Opens the slide's note where the screen has no room for it, after the reason for a skipped answer. */
+/**
+ * The *Why?* button, for screens that are too small to show the slide's note. It opens the note in
+ * a dialog. If the user skipped a question, the dialog first explains that question's answer.
+ */
 export function WhyButton({ className }: { readonly className: string }): ReactNode {
   const note = useReaderNote();
   const { skipped } = useSlideQuestions();

@@ -7,8 +7,9 @@ import { useAttempt } from '../hooks/useAttempt.ts';
 import { getSpeakerNotes } from '../lecture/slideExtras.ts';
 
 /**
- * The first paragraph of the slide's notes; the rest is for the lecturer. Null while it could give
- * away an answer, or a what-if has made it untrue.
+ * Returns the note to show to a self-study reader, which is the first paragraph of the slide's
+ * speaker notes. It is null while the note could give away an answer, or if the user has changed
+ * the run so that the note may be untrue.
  */
 export function useReaderNote(): ReactElement | null {
   const deck = useStore(useSessionPart('order'));

@@ -1,7 +1,10 @@
 import { getSlides } from '#engine/history/slides';
 import { useSession } from '../../../hooks/useSession.ts';
 
-/** Whether the sandbox steps through a lesson's slides. Their text is then the caption. */
+/**
+ * Whether the sandbox is stepping through a lesson's slides, in which case the current slide's text
+ * is the main caption.
+ */
 export function useShowsSlideCaption(): boolean {
   return useSession(
     ({ lesson, scenario }) =>

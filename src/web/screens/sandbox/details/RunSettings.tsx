@@ -12,7 +12,10 @@ const POLICY_LABELS: Readonly<Record<PreemptionPolicy, string>> = {
   'pre-vote': 'a leader pre-votes',
 };
 
-/** The settings that Details adds: the scenario, and what its leaders do when preempted. */
+/**
+ * The settings that appear when the *Details* panel is open: the scenario, and what leaders do when
+ * they are preempted.
+ */
 export function RunSettings(): ReactElement {
   const session = usePageSession();
   const { protocol, preemption } = useSession((state) => state.scenario.cluster);

@@ -2,7 +2,10 @@ import { useStore } from 'zustand';
 import { ScenarioOptions } from '../../../components/ScenarioOptions.tsx';
 import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 
-/** Starts the value of a draft's option. No scenario id has a colon. */
+/**
+ * The prefix of a draft's `<option>` value. It cannot clash with a scenario id, because those
+ * contain no colon.
+ */
 const DRAFT = 'draft:';
 
 /** Chooses among the drafts and the bundled scenarios. */

@@ -8,7 +8,10 @@ import { loadDetails } from '../loadDetails.ts';
 import { PANEL_COMPONENTS } from './panelComponents.tsx';
 import './printLayout.css';
 
-/** The other panels are lists, which would be cut off on paper. */
+/**
+ * The panels that are printed by default. The others are scrolling lists, which would be cut off on
+ * paper.
+ */
 const PRINTABLE_PANELS: readonly PanelName[] = ['Cluster', 'Timeline', 'Log', 'Key/value'];
 
 /** Prints the visible diagram panels, or the maximized panel. */

@@ -14,14 +14,20 @@ export const throttled = (pace: RenderPace, View: ComponentType) => () => (
   </ThrottledRender>
 );
 
-/** The header has the Network menu, except in an embed, which has no header. */
+/**
+ * The sandbox's *Cluster* panel. It includes the *Network* menu only in an embed, which lacks the
+ * page header that normally has that menu.
+ */
 function SandboxCluster({ isBesideLog = false }: { readonly isBesideLog?: boolean }): ReactElement {
   return <ClusterPanel hasNetworkMenu={useEmbeddedIn() !== null} isMainPicture={isBesideLog} />;
 }
 
 export const ClusterBesideLog = throttled('close', () => <SandboxCluster isBesideLog />);
 
-/** The panels that the picture and a printout need, with their update rates during fast playback. */
+/**
+ * The panels needed for the default sandbox view and for printing, each throttled to its own update
+ * rate during fast playback.
+ */
 export const PANEL_COMPONENTS = {
   Cluster: throttled('close', SandboxCluster),
   Timeline: throttled('close', TimelinePanel),

@@ -3,10 +3,12 @@ import { POPUP } from '../../../design-system/popups.ts';
 import { useSession } from '../../../hooks/useSession.ts';
 
 /**
- * Scrolls the picture back to its diagrams when the keyboard leaves it, and when a new run opens. In
- * a low window, Tab scrolls to the state machines on its way, and the run would then play out of sight.
- * @param holdsDetails Details scrolls with the picture, and has to stay where the user has put it
- * @returns the ref for the element that scrolls
+ * Scrolls the sandbox's main view back up to its diagrams when the keyboard focus leaves the view,
+ * and when a new run opens. In a short window, tabbing through the view scrolls down to the state
+ * machines, and the run would then play out of sight.
+ * @param holdsDetails whether the *Details* panel is inside the scrolling element. If so, the
+ *   scroll position is left alone.
+ * @returns the ref for the scrolling element
  */
 export function useDiagramsInView(holdsDetails: boolean): RefObject<HTMLDivElement | null> {
   const scroller = useRef<HTMLDivElement>(null);

@@ -4,7 +4,10 @@ import { useSession } from '../../../hooks/useSession.ts';
 import { useTextScale } from '../layout/useTextScale.ts';
 import { fitPicture, type PictureFit } from './fitPicture.ts';
 
-/** The lanes that need height of their own: all but the first client's. */
+/**
+ * Returns the number of timeline rows that need their own height, which is every server and every
+ * client but the first.
+ */
 export const countRows = ({ snapshot: { world } }: SessionState): number =>
   world.nodes.length + Math.max(0, world.clerks.length - 1);
 

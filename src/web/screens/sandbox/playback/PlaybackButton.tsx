@@ -7,14 +7,17 @@ interface PlaybackButtonProps {
   readonly command: PageCommandId;
   readonly shape?: 'words' | 'icon' | 'round';
   readonly isPrimary?: boolean;
-  /** For toggle buttons. */
+  /** Whether a toggle button is on. Omit it for an ordinary button. */
   readonly isPressed?: boolean;
-  /** Disables the button, and replaces its tooltip. */
+  /**
+   * The reason why the command will have no effect now. If it is given, the button looks disabled
+   * and shows this text as its tooltip.
+   */
   readonly obstacle?: string | undefined;
   readonly children: ReactNode;
 }
 
-/** A button of the dock for one of the page's commands. */
+/** A button in the playback bar that runs one of the page's commands. */
 export function PlaybackButton({
   command,
   shape = 'icon',

@@ -4,10 +4,15 @@ import { getRunSlideAt } from '#engine/session/lesson/playlistSlides';
 import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 import { PlaybackButton } from './PlaybackButton.tsx';
 
-/** As wide as a digit. Pads the slide number, so that the layout does not shift. */
+/**
+ * A space that is as wide as a digit. It pads the slide number, so that the layout does not shift.
+ */
 const FIGURE_SPACE = '\u2007';
 
-/** Steps through a lesson's slides. Renders nothing without slides, or for an experiment's captions. */
+/**
+ * The buttons that step through a lesson's slides in the sandbox. Nothing is rendered if the
+ * scenario has no slides, or if its slides are only the captions of an experiment.
+ */
 export function SlideControls() {
   const runSlides = useSession((state) => state.lesson.slides);
   const runSlide = useSession((state) => state.lesson.slide);

@@ -2,7 +2,11 @@ import type { ReactNode } from 'react';
 import { FOLLOWING, isLookingBack } from '#engine/session/state/lookBack';
 import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 
-/** A puzzle has no titles' row, so this one button returns from a visit, a pan or another picture. */
+/**
+ * The *Back to the result* button in a puzzle. It returns to the result after the user has jumped
+ * to an earlier moment, panned the timeline or switched views. It replaces the separate buttons for
+ * those, which a puzzle does not show.
+ */
 export function BackToResultButton(): ReactNode {
   const { showResult } = useSessionPart('puzzlePlayer');
   const choosePicture = useSessionPart('choosePicture');

@@ -7,10 +7,15 @@ import { usePuzzleList } from '../../../hooks/usePuzzleList.ts';
 import { useSessionPart } from '../../../hooks/useSession.ts';
 import './puzzleSidebar.css';
 
-/** In a low window the list scrolls, and the open puzzle must not lie outside it. */
+/**
+ * Scrolls the open puzzle's list item into view. In a short window the list scrolls, and the item
+ * could otherwise be hidden.
+ */
 const reveal = (item: HTMLElement | null): void => void item?.scrollIntoView({ block: 'nearest' });
 
-/** The list of puzzles, in the controls' place. */
+/**
+ * The sidebar that lists the puzzles. It replaces the sandbox's controls while a puzzle is open.
+ */
 export function PuzzleSidebar({ openId }: { readonly openId: string | null }): ReactElement {
   const { showSandbox } = useSessionPart('screens');
   const puzzles = usePuzzleList();

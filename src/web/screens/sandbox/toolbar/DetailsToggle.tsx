@@ -4,7 +4,10 @@ import { useCommand } from '../../../hooks/useCommand.ts';
 import { useHasDetails, useSession, useSessionPart } from '../../../hooks/useSession.ts';
 import { showDetailsTab, showPlainSandbox } from '../../../services/layout.ts';
 
-/** Opens the side panel at its last tab, or closes it. After a violation, it opens on Safety. */
+/**
+ * The *Details* button, which opens or closes the side panel. The panel opens on the tab that was
+ * used last, or on *Safety* if there has been a violation.
+ */
 export function DetailsToggle({ hasIcon = false }: { readonly hasIcon?: boolean }): ReactElement {
   const layout = useSessionPart('layout');
   const close = useCommand('close-details');

@@ -4,7 +4,10 @@ import { toPhrase } from '#protocols/shared/phrase';
 import { useSession } from '../../../hooks/useSession.ts';
 import { usePhraseFormatter } from '../../../hooks/useVocabulary.ts';
 
-/** Takes the form's room in a run without clients, so that the controls below it stay in place. */
+/**
+ * A summary of the run, shown in the sidebar when the run has no clients. It fills the space of the
+ * request form, so that the controls below it stay in place.
+ */
 export function RunSummary(): ReactElement {
   const text = usePhraseFormatter();
   const title = useSession(({ scenario }) => scenario.title);

@@ -11,10 +11,16 @@ import { usePageSession, useSession } from '../../../hooks/useSession.ts';
 import { useProtocolTerms } from '../../../hooks/useVocabulary.ts';
 import './slotsMenu.css';
 
-/** A phone's log shows about this many slots, and its slider has no room for their labels. */
+/**
+ * Roughly how many slots the log shows on a phone. A longer log gets the *Go to slot* menu, because
+ * a phone's slider has no space for labels.
+ */
 const SLOTS_IN_VIEW = 2;
 
-/** Leads to any decided slot on a phone. */
+/**
+ * A menu for jumping to the round of any decided slot. It is for phones, whose log shows only a few
+ * slots.
+ */
 export function SlotsMenu(): ReactNode {
   const { position, first } = useProtocolTerms();
   const hasHiddenSlots = useSession((state) => canVisitSlot(state, first + SLOTS_IN_VIEW));
@@ -32,7 +38,10 @@ export function SlotsMenu(): ReactNode {
   );
 }
 
-/** The list does not follow a playing run, so that it holds still under the finger. */
+/**
+ * The menu items for the decided slots. The list does not update while the run plays, so that items
+ * do not move under the user's finger.
+ */
 function SlotItems(): ReactElement {
   const { store, visits } = usePageSession();
   const state = store.getState();

@@ -11,7 +11,10 @@ const THEMES: Readonly<Record<Preferences['theme'], string>> = {
   projector: 'Projector: large, high contrast',
 };
 
-/** Each label lists the three terms on which the vocabularies differ. */
+/**
+ * The labels of the two sets of Paxos terminology. Each label lists the three terms in which they
+ * differ.
+ */
 const VOCABULARIES: Readonly<Record<Preferences['words'], string>> = {
   papers: 'As in the papers: chosen, decided, applied',
   dslabs: 'As in the DSLabs assignments: majority-accepted, chosen, executed',
@@ -23,7 +26,10 @@ const HEARTBEATS: Readonly<Record<Preferences['heartbeats'], string>> = {
   hidden: 'Not at all',
 };
 
-/** Theme, vocabulary and what is shown. A change applies at once. */
+/**
+ * The *View settings* dialog, for the theme, the Paxos terminology and what the diagrams show.
+ * Changes apply immediately.
+ */
 export function ViewSettingsDialog({ onClose }: { onClose(): void }): ReactElement {
   const prefer = useSessionPart('updatePreferences');
   const { theme, words, heartbeats, observer, polls, letterKeys } = useSession(

@@ -11,10 +11,13 @@ interface Props {
   readonly violation: ImportedViolation;
 }
 
-/** Explains a violation of linearizability, whose lines belong to clients and are not on the timeline. */
+/**
+ * Explains a linearizability violation in an imported log with a diagram of the clients' calls and
+ * the cited lines. Those lines belong to clients, so the timeline cannot show them.
+ */
 export function ClientCalls({ imported, trace, violation: { line, because } }: Props) {
   const model = useMemo(() => {
-    // Their times are line numbers.
+    // The calls' times are line numbers.
     const calls = trace.clients && 'calls' in trace.clients ? trace.clients.calls : [];
     const stuck = calls.findIndex((call) => (call.return ?? call.call) === line);
     return buildCallDiagram(calls, stuck, []);

@@ -14,7 +14,7 @@ interface Props {
   /** What the open diagram shows, such as "instance 2". */
   readonly subject: string;
   onOpen(name: DiagramName): void;
-  /** The open diagram. Only the timeline has a zoom. */
+  /** Renders the open diagram. Only the timeline uses `zoom`. */
   children(zoom: number): ReactNode;
 }
 

@@ -22,9 +22,9 @@ interface TraceLogProps {
 }
 
 /**
- * What each peer had promised, accepted and decided at the selected line. A trace may leave out
- * events, so an empty cell is never called a hole. It logs neither Done nor Min, so a row has no
- * bar, and its notch stands after the slots that the peer has deleted.
+ * Shows what each peer had promised, accepted and decided at the selected line of an imported log.
+ * The log may leave out events, so an empty cell is never labelled a hole. It records neither Done
+ * nor Min, so each row only marks the end of the slots that its peer has deleted.
  */
 export function TraceLog({ index, names, selectedStep }: TraceLogProps) {
   const { trace, slots, bySlot } = index;

@@ -11,10 +11,13 @@ import {
 } from '../model/stepFilters.ts';
 import { buildTraceTimeline, getTraceLanes } from '../model/traceTimelineModel.ts';
 
-/** More steps than fit at the default zoom. */
+/**
+ * How many steps before the selected one the timeline gets. This is more than fit at the default
+ * zoom.
+ */
 const STEPS_BEFORE = 60;
 const STEPS_AFTER = 4;
-/** The width that one step of an explanation needs for its label. */
+/** The width, in px, that each step needs for its label when the timeline explains a violation. */
 const STEP_WIDTH = 80;
 const LANE_HEIGHT = 48;
 const VERTICAL_PADDING = 40;
@@ -24,14 +27,20 @@ interface Props {
   readonly index: StepIndex;
   readonly names: ShortNames;
   readonly visible: readonly number[];
-  /** The steps of the violation being explained; otherwise empty. */
+  /**
+   * The steps cited by the violation that is being explained. It is empty if no violation is being
+   * explained.
+   */
   readonly cited: readonly number[];
   readonly selectedStep: number;
   readonly zoom: number;
   onSelect(step: number): void;
 }
 
-/** The steps that explain a violation, or else those around the selected one. */
+/**
+ * The timeline of an imported log. It draws the steps that explain a violation, or else the steps
+ * around the selected line.
+ */
 export function TraceTimeline({
   run,
   index,

@@ -8,7 +8,7 @@ import { buildTraceVotes, type VotesExcerpt } from '../model/traceVotesModel.ts'
 interface Props {
   readonly run: CheckedRun;
   readonly names: ShortNames;
-  /** Null if the run has no slot. */
+  /** The slot and steps to draw, or null if the run mentions no slot. */
   readonly excerpt: VotesExcerpt | null;
 }
 

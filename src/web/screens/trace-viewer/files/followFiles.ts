@@ -10,29 +10,43 @@ import type { ImportPage } from './openImportedFiles.ts';
 
 export interface WatchedFile {
   readonly name: string;
-  /** Changes whenever the file does; null while the file does not exist. */
+  /** A token that changes whenever the file changes, or null while the file does not exist. */
   readonly version: string | null;
   readonly size: number;
 }
 
 /** Provides files that are being written, and a clock for pacing the reads. */
 export interface WatchedFileSource {
-  /** Resolves to null if the connection is lost. */
+  /**
+   * Lists the watched files. It resolves to null if the connection to `paxoscope watch` is lost.
+   */
   list(): Promise<readonly WatchedFile[] | null>;
   read(index: number): Promise<Blob>;
-  /** The file of `--patterns`; empty if there is none. */
+  /**
+   * Reads the file given to `paxoscope watch` with `--patterns`. The blob is empty if there is
+   * none.
+   */
   readPatterns(): Promise<Blob>;
-  /** The value of `--acceptors`; empty if there is none. */
+  /**
+   * Returns the value given to `paxoscope watch` with `--acceptors`, or an empty string if there is
+   * none.
+   */
   readAcceptors(): Promise<string>;
   now(): number;
   sleep(milliseconds: number): Promise<void>;
 }
 
 const POLL_MS = 300;
-/** Files are reread from the start, so the page then idles for this multiple of the time it took. */
+/**
+ * After each update, the page waits for this multiple of the time that the update took. Files are
+ * reread from the start, so updates can be slow.
+ */
 const IDLE_FACTOR = 2;
 
-/** Shows the files live, in place of the cluster. Resolves when something else is opened. */
+/**
+ * Checks the watched log files whenever they change, and shows the result instead of the simulator.
+ * Resolves when the user opens something else.
+ */
 export async function followFiles(page: ImportPage, source: WatchedFileSource): Promise<void> {
   const { imported, checker, notices } = page;
   const controller = new AbortController();
@@ -51,7 +65,8 @@ export async function followFiles(page: ImportPage, source: WatchedFileSource): 
       ? load(context, source, files, shown)
       : markStale(context, shown)
     ).catch((error: Error) => awaitFiles(files ?? [], error.message));
-    // After a change by the user, the next update starts from that instead.
+    // If the user changed something meanwhile, discard this result. The next update starts from
+    // their change.
     if (imported.getState() === shown) imported.setState({ ...next, watch: { version } }, true);
   }
 
@@ -86,7 +101,10 @@ async function load(
   return result.type === 'failure' ? awaitFiles(files, result.problem.reason) : result;
 }
 
-/** Keeps the user's choices while the files only grow. */
+/**
+ * Checks the latest contents of the watched files. If the files have only grown since the last
+ * check, the user's choices, such as the patterns and the selected run, are kept.
+ */
 async function check(
   context: LoadContext,
   source: WatchedFileSource,

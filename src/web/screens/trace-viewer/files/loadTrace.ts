@@ -27,7 +27,7 @@ export type LoadContext = Pick<PageSession, 'checker' | 'notices'> & JobOptions;
 export interface LoadFailure {
   readonly type: 'failure';
   readonly problem: Problem;
-  /** Set if the file is not a trace. */
+  /** What kind of file it turned out to be, if it is not a trace. */
   readonly fileKind?: FileKind | null;
 }
 
@@ -54,8 +54,9 @@ export async function readFiles(
 let lastId = 0;
 
 /**
- * Checks newly opened files. The patterns of a link apply only to a log that nothing else can read.
- * Slow patterns are reported and not tried on other files again.
+ * Checks newly opened log files. Parsing patterns that came from a link are used only if nothing
+ * else can read the log. A pattern that is too slow is reported, and is not tried again on later
+ * files.
  */
 export async function checkNewFiles(
   context: LoadContext,
@@ -93,7 +94,11 @@ export async function checkNewFiles(
     : result;
 }
 
-/** @throws SlowPatternError */
+/**
+ * Runs the checker on the given log files. Returns the checked trace, a log that needs parsing
+ * patterns, or a failure.
+ * @throws SlowPatternError if one of the patterns takes too long
+ */
 export async function checkInput(
   context: LoadContext,
   { id, files, patterns, acceptors, corrections }: TraceInput,

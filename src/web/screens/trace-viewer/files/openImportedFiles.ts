@@ -17,8 +17,9 @@ export type ImportPage = Pick<
 >;
 
 /**
- * Opens a trace or a client history. Whatever is shown stays if that fails or is cancelled.
- * @param scenarioProblem reported if the file was meant as a scenario
+ * Opens and checks a trace or a client history. If that fails or is cancelled, the page keeps
+ * showing what it showed before.
+ * @param scenarioProblem the error to report if the file turns out to be an invalid scenario
  */
 export function openImportedFiles(
   page: ImportPage,
@@ -44,7 +45,10 @@ export function openImportedFiles(
   });
 }
 
-/** Checks the open files again with other patterns or corrections. */
+/**
+ * Checks the open log files again, with different parsing patterns or with the user's corrections
+ * to how they were read.
+ */
 export function recheckTrace(
   page: ImportPage,
   shown: ImportedContent & TraceInput,
@@ -72,7 +76,10 @@ export function recheckTrace(
 
 type ShowProgress = (label: string, fraction: number | null) => void;
 
-/** Runs one task at a time. Closing the imported content cancels it. */
+/**
+ * Runs a checking task with a progress indicator, after cancelling any task that is still running.
+ * Closing the imported files cancels it too.
+ */
 async function runWithProgress(
   { checker, checkProgress, imported, notices }: ImportPage,
   task: (context: LoadContext, showProgress: ShowProgress) => Promise<void>,

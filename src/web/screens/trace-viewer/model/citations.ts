@@ -1,20 +1,29 @@
 import { formatLineReference, type ImportedTrace } from '#coursework/lab-checker/trace';
 
-// A verdict is plain text, which the command prints too. Reading its citations back means that no
-// sentence can name a line without the page leading to it.
+// A verdict is plain text, which the command line prints too. Parsing the line references back out
+// of that text ensures that every line that a sentence mentions becomes a link.
 
 export interface Citation {
-  /** Where it begins and ends in the text, without the name of its file. */
+  /**
+   * The offset in the text at which the line reference begins. `end` is where it ends, not counting
+   * the file name that may follow.
+   */
   readonly start: number;
   readonly end: number;
-  /** The line counted through all files. */
+  /** The cited line's number, counted continuously through all of the imported files. */
   readonly line: number;
 }
 
-/** No log has more lines, so a longer number is part of a quoted value. */
+/**
+ * Matches a line number of up to seven digits. No log has more lines than that, so a longer number
+ * must be part of a quoted value.
+ */
 const NUMBER = '(\\d{1,7})\\b';
 
-/** Finds what `citeLines` and `formatLineReference` have written. */
+/**
+ * Finds the references to log lines in a text, such as "line 12" or "lines 3, 7", as written by
+ * `citeLines` and `formatLineReference`.
+ */
 export function findCitations(trace: ImportedTrace, text: string): Citation[] {
   const { unit, files } = trace;
   const pattern = new RegExp(`\\b${unit}s? ${NUMBER}|(?<=\\b${unit}s (?:\\d+, )+)${NUMBER}`, 'g');
@@ -26,7 +35,11 @@ export function findCitations(trace: ImportedTrace, text: string): Citation[] {
   });
 }
 
-/** One file's name may begin with another's, and the files of different runs may share a name. */
+/**
+ * Converts a line number within one file to a number counted through all files, using the file name
+ * in `reference`. Several files may match, because one name may be a prefix of another, and files
+ * of different runs may share a name.
+ */
 function findLineInFiles(
   trace: ImportedTrace,
   number: number,
@@ -39,7 +52,10 @@ function findLineInFiles(
   return lines.find((line) => findStepOnLine(trace, line) !== undefined) ?? lines[0];
 }
 
-/** One line may hold the events of many slots, so this prefers the given one. */
+/**
+ * Returns the index of the step that a log line produced, or undefined if there is none. One line
+ * may hold events of many slots, so a step in `slot` is preferred.
+ */
 export function findStepOnLine(
   { steps }: ImportedTrace,
   line: number,

@@ -2,7 +2,10 @@ import { bisector } from 'd3-array';
 import type { ImportedStep } from '#coursework/lab-checker/trace';
 import type { StepIndex } from './stepFilters.ts';
 
-/** From this step on, the peer holds nothing in the columns before `column`, an index of the trace's slots. */
+/**
+ * A change in which slots a peer keeps. From `step` on, the peer holds nothing before `column`,
+ * which is an index into the trace's sorted slots.
+ */
 interface Change {
   readonly step: number;
   readonly column: number;
@@ -10,12 +13,17 @@ interface Change {
 
 interface PeerLog {
   readonly held: Set<number>;
-  /** The column after the highest one that the peer has deleted. */
+  /**
+   * The index, in the trace's sorted slots, just after the highest slot that the peer has deleted.
+   */
   deletedEnd: number;
   readonly changes: Change[];
 }
 
-/** Whether the step gives its peer something to keep in its slot. */
+/**
+ * Whether the step makes its peer store something for the step's slot, such as a promise, a vote or
+ * a decision.
+ */
 const addsEntry = ({ act, peer, from }: ImportedStep): boolean =>
   act === 'decide' ||
   act === 'decided' ||
@@ -24,8 +32,9 @@ const addsEntry = ({ act, peer, from }: ImportedStep): boolean =>
 const byStep = bisector(({ step }: Change) => step);
 
 /**
- * Follows where each peer's deleted slots end, since a trace does not log Min. The returned function
- * gives the first column that a peer keeps at a step. Null if the trace deletes nothing.
+ * Returns a function that gives the first slot that a peer still keeps at a step, as an index into
+ * the trace's slots. A trace does not log Min, so this is inferred from the deletions. Returns null
+ * if the trace has no deletions.
  */
 export function followFirstKept({
   trace,

@@ -4,10 +4,16 @@ import { isDecision, isInVotesDiagram } from './traceVotesModel.ts';
 
 export type DiagramName = 'Votes' | 'Timeline' | 'Log' | 'Client calls';
 
-/** These are about the order of promises and about who sent a request. */
+/**
+ * The safety properties whose violations the votes diagram cannot show. They concern the order of
+ * promises and the sender of a request.
+ */
 const NOT_ABOUT_VOTES = ['SD-promise-monotone', 'SD-number-unique'];
 
-/** The diagram that shows a finding. */
+/**
+ * Returns the diagram that best shows a violation, which the viewer opens first. Without a
+ * violation, this is the timeline.
+ */
 export function getOpeningDiagram(
   { steps }: ImportedTrace,
   finding: Finding | undefined,

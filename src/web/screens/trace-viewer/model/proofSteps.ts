@@ -13,7 +13,10 @@ import { findStepsCitedIn } from './citations.ts';
 import { filterSteps, getCitedSteps, type StepIndex } from './stepFilters.ts';
 import { isRequestFor } from './traceViewModel.ts';
 
-/** The lines that a finding and its cause cite, with the promises and votes that make its sentences true. */
+/**
+ * Returns the indexes of the steps that prove a violation. These are the lines that the violation
+ * and its likely cause cite, plus the promises and votes that support the explanation.
+ */
 export function findProofSteps(run: CheckedRun, index: StepIndex, finding: Finding): number[] {
   const { trace, checkResult } = run;
   const { slot } = finding;
@@ -23,7 +26,10 @@ export function findProofSteps(run: CheckedRun, index: StepIndex, finding: Findi
   for (const step of findStepsCitedIn(trace, getAdvice(run, finding).cause, slot)) proof.add(step);
   const inSlot = slot === null ? [] : filterSteps(index, { type: 'slot', slot });
 
-  /** One line for each acceptor, although both ends of a message may be logged. */
+  /**
+   * Adds a ballot's promises or votes to the proof. It adds only one line for each acceptor, even
+   * if both the sending and the receipt were logged.
+   */
   function addReplies(
     act: 'promise' | 'accepted',
     ballot: ImportedBallot,

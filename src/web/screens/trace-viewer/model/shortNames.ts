@@ -13,11 +13,17 @@ import type { Address } from '#simulator/address';
 import type { VoteValue } from '../../../diagrams/votes/types.ts';
 import { abbreviateValue } from './traceViewModel.ts';
 
-/** What a run's values and ballots are called in every sentence and diagram. */
+/**
+ * The short display names of an imported run's values, ballots and peers, shared by all sentences
+ * and diagrams.
+ */
 export interface ShortNames {
   value(value: string): VoteValue;
   ballot(ballot: ImportedBallot): string;
-  /** For the heading of a lane, row or column. Sentences have the whole name. */
+  /**
+   * Returns a peer's shortened name, for the heading of a row or column in a diagram. Sentences use
+   * the full name.
+   */
   peer(address: Address): string;
 }
 
@@ -32,10 +38,16 @@ export function createShortNames(run: CheckedRun): ShortNames {
 
 const MAX_PEER_LENGTH = 16;
 const SHORT_PEER_LENGTH = 9;
-/** How much of the names' common beginning stays before their first difference. */
+/**
+ * How many characters of the names' common prefix are kept before the first character in which they
+ * differ.
+ */
 const CONTEXT_LENGTH = 4;
 
-/** If any name is long, all keep only the part that tells them apart: their beginning, end or middle. */
+/**
+ * Shortens peer names for display. If any name is long, all are cut to the part that distinguishes
+ * them: their beginning, end or middle.
+ */
 export function shortenPeerNames(names: readonly string[]): readonly string[] {
   if (names.every(({ length }) => length <= MAX_PEER_LENGTH)) return names;
   const middle = countCommonCharacters(names) - CONTEXT_LENGTH;
@@ -49,17 +61,24 @@ export function shortenPeerNames(names: readonly string[]): readonly string[] {
   return candidates.find((short) => new Set(short).size === names.length) ?? names;
 }
 
-/** The length of the beginning that all the texts share. */
+/** Returns the length of the prefix that all the texts share. */
 function countCommonCharacters([first = '', ...others]: readonly string[]): number {
   let count = 0;
   while (count < first.length && others.every((it) => it[count] === first[count])) count++;
   return count;
 }
 
-/** Short enough for a chip, and without white space that a page would not show. */
+/**
+ * Matches a value that can be shown as it is: one that is short enough for a chip, and has no
+ * whitespace that the page would hide.
+ */
 const READABLE_VALUE = /^(?=.{1,12}$)\S+( \S+)*$/;
 
-/** The values of violations and their slots come first, so that they get the first letters and distinct colours. */
+/**
+ * Returns a function that gives each value's short name and colour. Long or ambiguous values are
+ * named by letters. Values involved in violations, or in their slots, are named first, so that they
+ * get the first letters and distinct colours.
+ */
 function nameValues({ trace, checkResult }: CheckedRun): ShortNames['value'] {
   const values = new Set<string>();
   for (const { value, votes } of trace.steps) {
@@ -92,13 +111,16 @@ function nameValues({ trace, checkResult }: CheckedRun): ShortNames['value'] {
   return (value) => names.get(value) ?? { text: abbreviateValue(value), styleIndex: 0 };
 }
 
-/** A to Z, then AA, AB and so on. */
+/** Converts an index to a letter name: A to Z, then AA, AB and so on. */
 const toLetters = (n: number): string =>
   (n < 26 ? '' : toLetters(Math.floor(n / 26) - 1)) + String.fromCharCode(65 + (n % 26));
 
 const LONG_BALLOT = /\d{7}|.{15}/;
 
-/** If any ballot is long, such as one made from a clock, all become #1, #2 and so on, in order. */
+/**
+ * Returns a function that gives each ballot's display name. If any ballot is long, such as one made
+ * from a timestamp, all are renamed #1, #2 and so on in ascending order.
+ */
 function nameBallots(steps: readonly ImportedStep[]): ShortNames['ballot'] {
   const ballots = new Map<string, ImportedBallot>();
   const add = (ballot: ImportedBallot | null) =>

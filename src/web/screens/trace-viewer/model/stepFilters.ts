@@ -12,9 +12,12 @@ import { getTraceArrows } from './traceViewModel.ts';
 
 export interface StepIndex {
   readonly trace: ImportedTrace;
-  /** In ascending order. */
+  /** The slots that the trace mentions, in ascending order. */
   readonly slots: readonly number[];
-  /** Null holds the steps that concern all slots or none, apart from heartbeats. */
+  /**
+   * The indexes of the steps in each slot. The key null has the steps that concern all slots or
+   * none. Heartbeats are left out.
+   */
   readonly bySlot: ReadonlyMap<number | null, readonly number[]>;
   readonly hasHeartbeats: boolean;
 }
@@ -33,7 +36,7 @@ export const union = (...lists: Iterable<number>[]): number[] =>
   [...new Set(merge<number>(lists))].sort(ascending);
 
 export type StepFilter =
-  /** The slot of a violation, with a timeline of the steps that explain it. */
+  /** Shows the steps in a violation's slot, and the other steps that explain the violation. */
   | { readonly type: 'explanation'; readonly violation: ImportedViolation }
   | { readonly type: 'slot'; readonly slot: number }
   | { readonly type: 'no-heartbeats' | 'all' };
@@ -57,7 +60,10 @@ export function filterSteps({ trace, bySlot }: StepIndex, filter: StepFilter): r
   }
 }
 
-/** Up to `before` entries that precede the step, and `after` entries from it on. */
+/**
+ * Returns the part of a sorted list of step indexes around `step`: up to `before` entries below it,
+ * and up to `after` entries starting from it.
+ */
 export function sliceAround(
   steps: readonly number[],
   step: number,
@@ -68,7 +74,10 @@ export function sliceAround(
   return steps.slice(Math.max(0, at - before), at + after);
 }
 
-/** The offending step, followed by those that it conflicts with. */
+/**
+ * Returns the indexes of the steps that a violation cites: the offending step, followed by the
+ * steps that it conflicts with.
+ */
 export function getCitedSteps(trace: ImportedTrace, violation: ImportedViolation): number[] {
   const { step, because, slot } = violation;
   const conflicts = because.flatMap((line) => findStepOnLine(trace, line, slot) ?? []);
@@ -76,8 +85,9 @@ export function getCitedSteps(trace: ImportedTrace, violation: ImportedViolation
 }
 
 /**
- * Both ends of everything that an acceptor received between its two conflicting lines, since any of
- * it may have changed its state. In basic Paxos, other instances have their own state.
+ * Returns the sends and receipts of all messages that an acceptor received between the two
+ * conflicting lines of a violation. Any of those messages may have changed its state. In basic
+ * Paxos, messages of other instances are left out, because each instance has its own state.
  */
 function findInterveningMessages(trace: ImportedTrace, violation: ImportedViolation): number[] {
   if (!isAboutAcceptor(violation)) return [];
@@ -99,7 +109,10 @@ function findInterveningMessages(trace: ImportedTrace, violation: ImportedViolat
 /** How many earlier steps of its slot are searched for the causes of a step. */
 const CAUSE_LOOKBACK = 500;
 
-/** The steps that one depends on directly, and all that lead to it. */
+/**
+ * Returns the causes of a step: `direct` has the steps that it depends on directly, and `all` has
+ * its whole causal history.
+ */
 export function findCauses({ trace, bySlot }: StepIndex, step: number) {
   const earlier = (slot: number | null) =>
     sliceAround(bySlot.get(slot) ?? [], step, CAUSE_LOOKBACK, 0);
@@ -113,8 +126,10 @@ export function findCauses({ trace, bySlot }: StepIndex, step: number) {
 }
 
 /**
- * Chooses about `count` steps that fit on one timeline: always the cited ones, then their direct
- * causes, what the offender received in between, their other causes, and the earlier visible steps that involve their peers.
+ * Chooses about `count` steps to explain a violation on one timeline. The cited steps are always
+ * included. The rest are added in this order: their direct causes, the messages that the offending
+ * peer received between them, their indirect causes, and earlier visible steps that involve the
+ * same peers.
  */
 export function selectExplainingSteps(
   index: StepIndex,

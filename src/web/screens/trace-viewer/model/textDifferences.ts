@@ -13,13 +13,17 @@ function countCommonStart(a: ArrayLike<string>, b: ArrayLike<string>): number {
   return count;
 }
 
-/** What is kept of a long word that differs, and of the text on each side of it. */
+/**
+ * How many characters are kept when a long differing word is shortened. `CONTEXT_LENGTH` is how
+ * many are kept at each end of the unchanged text around it.
+ */
 const WORD_LENGTH = 8;
 const CONTEXT_LENGTH = 16;
 
 /**
- * Marks the words in which a text differs from the most similar of the others. Unless it is wanted
- * in full, what does not help to tell them apart is left out.
+ * Splits a text into parts, and marks the words in which it differs from the most similar text in
+ * `others`. Unless `isFull` is true, long stretches that do not help to distinguish the two are
+ * shortened.
  */
 export function markDifferences(
   text: string,

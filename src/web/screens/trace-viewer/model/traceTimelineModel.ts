@@ -23,10 +23,16 @@ import type { ShortNames } from './shortNames.ts';
 import { sliceAround } from './stepFilters.ts';
 import { describeTraceStep, getTraceArrows, type TraceArrow } from './traceViewModel.ts';
 
-/** How many visible steps away the other end of a message is looked for. */
+/**
+ * How far to search for the matching send or receipt of a message, in steps that pass the current
+ * filter.
+ */
 const PAIRING_RADIUS = 150;
 
-/** Steps without a named peer get an extra lane at the end. */
+/**
+ * Returns the timeline's rows, one for each peer in the log. If some steps have no named peer, an
+ * extra row is added for them at the end.
+ */
 export function getTraceLanes(trace: ImportedTrace, names: ShortNames): TimelineLane[] {
   const ids = trace.names.map((_, i) => i + 1);
   if (trace.steps.some(({ peer }) => peer === ANONYMOUS_PROPOSER)) ids.push(ANONYMOUS_PROPOSER);
@@ -34,16 +40,22 @@ export function getTraceLanes(trace: ImportedTrace, names: ShortNames): Timeline
 }
 
 export interface TimelineExcerpt {
-  /** The steps that pass the filter, and those of them to draw. */
+  /** The indexes of the steps that pass the current filter. `drawn` is the subset to draw. */
   readonly visible: readonly number[];
   readonly drawn: readonly number[];
   readonly selectedStep: number;
-  /** The offending step and those that it conflicts with, which must all stay in view. */
+  /**
+   * The steps that a violation cites: the offending step and those that it conflicts with. They
+   * must all stay in view.
+   */
   readonly cited: readonly number[];
   readonly emphasized: readonly number[];
 }
 
-/** An arrow's id is the index of the step that a click on it selects. */
+/**
+ * Builds the timeline model for part of an imported log. Each arrow's id is the index of the step
+ * that is selected when the arrow is clicked.
+ */
 export function buildTraceTimeline(
   { trace, checkResult }: CheckedRun,
   names: ShortNames,

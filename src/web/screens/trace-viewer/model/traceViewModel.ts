@@ -19,9 +19,12 @@ import type { ShortNames } from './shortNames.ts';
 
 /** A message between two peers. `sent` and `received` are zero-based step indexes. */
 export interface TraceArrow {
-  /** Null if only the receipt was logged. */
+  /** The index of the step that logged the sending, or null if only the receipt was logged. */
   readonly sent: number | null;
-  /** Null if the message was never received or its receipt was not logged. */
+  /**
+   * The index of the step that logged the receipt. It is null if the message was never received, or
+   * its receipt was not logged.
+   */
   readonly received: number | null;
   readonly step: ImportedStep;
 }
@@ -53,14 +56,17 @@ export function getTraceArrows({ steps }: ImportedTrace, indexes: Iterable<numbe
 }
 
 /**
- * The fields that both sender and receiver log. A vote's value is left out, because only one of
- * them may log it.
+ * Returns a key for matching a message's send with its receipt, made of the fields that both sides
+ * log. A vote's value is left out, because only one side may log it.
  */
 function getMessageKey({ kind, from, to, position, ballot, act }: ImportedStep): string {
   return JSON.stringify([kind, act, from, to, position, ballot]);
 }
 
-/** Reduces a DSLabs command to "put foo bar", because all of them begin with the same wrapper. */
+/**
+ * Shortens a logged value for display. A DSLabs command is reduced to a form such as "put foo bar",
+ * because all such commands begin with the same wrapper text.
+ */
 export function abbreviateValue(value: string): string {
   const [, op, key, argument] =
     /\b(Put|Get|Append)\(key=([^(),]*)(?:, value=([^()]*))?\)/.exec(value) ?? [];
@@ -69,7 +75,7 @@ export function abbreviateValue(value: string): string {
   );
 }
 
-/** For example, "accept 2.S3, value banana, instance 1". */
+/** Describes the message or event in a log step, as in "accept 2.S3, value banana, instance 1". */
 function formatStepLabel({ protocol }: ImportedTrace, step: ImportedStep): Phrase {
   const { kind, ballot, value, position, act } = step;
   const name = act === 'reject' && kind !== 'reject' ? `${kind} (no)` : kind;
@@ -81,7 +87,7 @@ function formatStepLabel({ protocol }: ImportedTrace, step: ImportedStep): Phras
   return joinPhrases(parts.filter((part) => part !== false));
 }
 
-/** For example, "S2 → S1: promise 1.S1, instance 0". */
+/** Describes a log step with its sender and receiver, as in "S2 → S1: promise 1.S1, instance 0". */
 export function describeTraceStep(trace: ImportedTrace, index: number): PhraseOrString {
   const step = trace.steps[index];
   if (!step) return '';
@@ -97,14 +103,20 @@ export function describeTraceStep(trace: ImportedTrace, index: number): PhraseOr
   return phrase`${who}${from === to ? ' to itself' : other}: ${formatStepLabel(trace, step)}`;
 }
 
-/** What a promise says about a slot; null if the line does not show that. */
+/**
+ * Returns the vote that a promise reports for a slot, or "no vote". Returns null if the log line
+ * does not say.
+ */
 function getReport({ votes, cleared, valueWithoutBallot }: ImportedStep, slot: number | null) {
   if (valueWithoutBallot !== undefined) return { value: valueWithoutBallot, ballot: null };
   if (votes === null || slot === null || slot <= (cleared ?? -1)) return null;
   return votes.find(({ position }) => position === slot) ?? 'no vote';
 }
 
-/** For example, "reported A at 1". */
+/**
+ * Describes the vote that a promise reports for a slot, as in "reported A at 1". Returns null if
+ * the log line does not say.
+ */
 export function describeReport(step: ImportedStep, slot: number, names: ShortNames): string | null {
   const report = getReport(step, slot);
   if (report === null || report === 'no vote') return report && 'reported no vote';
@@ -121,7 +133,10 @@ export const isRequestFor = (
   position === vote.position &&
   isSameBallot(ballot, vote.ballot);
 
-/** What a line of a proof shows about one slot, such as "S2 accepts B in ballot 2". */
+/**
+ * Describes what one line in a violation's proof shows about a slot, such as "S2 accepts B in
+ * ballot 2".
+ */
 export function describeEvidence(
   trace: ImportedTrace,
   index: number,
@@ -155,7 +170,10 @@ export function describeEvidence(
   return phrase`${who} promises ${where}, and reports ${vote}`;
 }
 
-/** Whether the query is the step's line number, kind or ballot, part of its value, or a short name. */
+/**
+ * Whether a search query matches a log step. It can be the step's line number, kind or ballot, a
+ * part of its value, or the short name of its value or ballot.
+ */
 export function matchesQuery(
   trace: ImportedTrace,
   names: ShortNames,

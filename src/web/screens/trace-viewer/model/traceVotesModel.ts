@@ -15,10 +15,16 @@ import type { VoteCell, VoteRow, VotesModel } from '../../../diagrams/votes/type
 import type { ShortNames } from './shortNames.ts';
 import { describeReport } from './traceViewModel.ts';
 
-/** Rows that the proof needs are drawn even beyond this. */
+/**
+ * The usual maximum number of rows in the votes diagram. Rows that a violation's proof needs are
+ * drawn even if there are more.
+ */
 const MAX_ROWS = 3;
 
-/** These lines have no cell, but may explain why a promise or a vote is gone. */
+/**
+ * The wording for log events in which a peer may lose its state. They have no cell in the votes
+ * diagram, but may explain why a promise or a vote is gone.
+ */
 const STATE_LOSSES: Partial<Record<ImportedStep['act'], string>> = {
   forget: 'forgets its state',
   crash: 'crashes',
@@ -27,12 +33,18 @@ const STATE_LOSSES: Partial<Record<ImportedStep['act'], string>> = {
 
 export interface VotesExcerpt {
   readonly slot: number;
-  /** The steps of that slot and of all slots, as far as the diagram goes. */
+  /**
+   * The steps to draw from: those in this slot and those that concern all slots, up to the last
+   * line that the diagram covers.
+   */
   readonly steps: readonly ImportedStep[];
-  /** If there is a proof, it decides which ballots are drawn. */
+  /**
+   * The steps that prove the violation being explained, if any. They determine which ballots are
+   * drawn.
+   */
   readonly proof: readonly ImportedStep[];
   readonly selected: ImportedStep | undefined;
-  /** The line that breaks a rule, and what to call that. */
+  /** The step that breaks a Paxos rule, with the label to show on it in the diagram. */
   readonly mark:
     | { readonly step: ImportedStep; readonly text: string; readonly isAboutAcceptor: boolean }
     | undefined;
@@ -44,7 +56,10 @@ export const isInVotesDiagram = ({ act, ballot }: ImportedStep): boolean =>
 export const isDecision = ({ act, value }: ImportedStep): boolean =>
   (act === 'decide' || act === 'decided') && value !== null;
 
-/** One slot's promises and votes, each with its line. A ballot has a row for each of its values. */
+/**
+ * Builds the votes diagram for one slot of an imported log. Each promise and vote is shown with its
+ * line number. A ballot that has several values gets a row for each.
+ */
 export function buildTraceVotes(
   { trace, checkResult }: CheckedRun,
   names: ShortNames,
@@ -94,7 +109,7 @@ export function buildTraceVotes(
         pick: null,
       };
     });
-    // Without its request, a wrong proposal shows only in a vote.
+    // If the accept request was not logged, a wrong proposal is visible only in a vote for it.
     const isMarked = mark && !mark.isAboutAcceptor && own.includes(mark.step);
     const request = isMarked ? mark.step : find('accept');
     return {
@@ -138,7 +153,10 @@ interface Row {
   readonly steps: readonly ImportedStep[];
 }
 
-/** As in the checker, a line without a value belongs to the first value of its ballot. */
+/**
+ * Groups the steps into the rows of the votes diagram, one for each ballot and value. As in the
+ * checker, a step without a value is assigned to the first value of its ballot.
+ */
 function listRows(steps: readonly ImportedStep[]): Row[] {
   const ballotOf = (step: ImportedStep) => step.ballot as ImportedBallot;
   const ballots = group(steps.filter(isInVotesDiagram), (it) => formatImportedBallot(ballotOf(it)));
@@ -153,7 +171,11 @@ function listRows(steps: readonly ImportedStep[]): Row[] {
     .sort((a, b) => compareBallots(a.ballot, b.ballot));
 }
 
-/** The rows of the wanted steps. Without a proof, also the latest ones, those with a value first. */
+/**
+ * Chooses which rows of the votes diagram to draw. Rows that contain a `wanted` step come first.
+ * Any remaining places go to the latest rows, preferring those with a value. A proof with too many
+ * rows shows only the wanted ones.
+ */
 function selectRows(
   rows: readonly Row[],
   wanted: readonly ImportedStep[],
@@ -167,7 +189,10 @@ function selectRows(
   return rows.filter((row) => kept.includes(row));
 }
 
-/** Includes a peer that answers although it is not listed as an acceptor. */
+/**
+ * Returns the peers that get a column in the votes diagram: the acceptors, plus any other peer that
+ * promised or voted.
+ */
 function listAcceptors({ voters }: ImportedTrace, rows: readonly Row[]): number[] {
   const answering = rows.flatMap(({ steps }) =>
     steps.flatMap(({ act, from }) => (act === 'accept' || from === null ? [] : from)),

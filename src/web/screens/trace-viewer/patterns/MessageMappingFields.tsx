@@ -19,7 +19,10 @@ const KIND_LABELS: Readonly<Record<string, string>> = {
 
 const MAX_NAMES = 40;
 
-/** The unknown names, and those that the patterns already map. */
+/**
+ * Returns the message names that the user can map to Paxos message kinds: the unrecognized names in
+ * the log, and those that the patterns already map.
+ */
 export function listMappableNames(patterns: string, unknownNames: readonly string[]): string[] {
   const mapped = [...patterns.matchAll(/^[ \t]*(\S+)[ \t]+=(.*)$/gm)].flatMap(
     ([, word = '', list = '']) =>

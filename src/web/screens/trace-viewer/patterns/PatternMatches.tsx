@@ -11,7 +11,10 @@ interface Props {
   readonly preview: PatternPreview | null;
 }
 
-/** The first lines of a log, with the groups that the patterns capture highlighted. */
+/**
+ * Previews the first lines of a log, and highlights the text that the patterns' named groups
+ * capture.
+ */
 export const PatternMatches = memo(function PatternMatches({ lines, preview }: Props) {
   const invalidLines = new Set(preview?.invalid.map(({ line }) => line));
   const rows = preview?.lines ?? lines.map((text): LineSegment[] => [{ text, group: null }]);

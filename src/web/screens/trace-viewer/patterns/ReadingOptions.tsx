@@ -21,7 +21,10 @@ interface Props {
   readonly trace: ImportedTrace;
 }
 
-/** The patterns of a link, if the log was read with others. */
+/**
+ * Returns the parsing patterns that came from a link, if the log was read with different patterns,
+ * so that they can be offered to the user. Otherwise it returns null.
+ */
 export function getOfferedPatterns({ patterns }: OpenedTrace): string | null {
   const linked = getLinkPatterns();
   return patterns !== null && linked !== patterns ? linked : null;
@@ -125,7 +128,9 @@ export function ReadingOptions({ imported, runIndex, trace }: Props) {
 
 interface AcceptorsFormProps {
   readonly trace: ImportedTrace;
-  /** The user's choice, while it is being checked. */
+  /**
+   * The acceptors that the user has just selected, to show while the log is being checked again.
+   */
   readonly pending: readonly string[] | undefined;
   onChange(names: readonly string[]): void;
 }

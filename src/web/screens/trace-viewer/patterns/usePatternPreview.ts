@@ -10,7 +10,10 @@ interface PreviewState {
   readonly error: string | null;
 }
 
-/** Applies the patterns in the worker, which is stopped if one of them is slow. */
+/**
+ * Returns a preview of what the patterns match in the given log lines. The patterns run in a
+ * worker, which is stopped if one of them is too slow.
+ */
 export function usePatternPreview(lines: readonly string[], patterns: string): PreviewState {
   const checker = useSessionPart('checker');
   const [state, setState] = useState<PreviewState>({ preview: null, error: null });

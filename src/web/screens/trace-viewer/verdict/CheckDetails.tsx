@@ -16,7 +16,7 @@ interface Props {
   readonly run: CheckedRun;
   readonly verdict: RunVerdict;
   readonly readSummary: string;
-  /** The built-in bugs that cause the violation on the card. */
+  /** The simulator's built-in bugs that cause the same kind of violation as the one being shown. */
   readonly bugs: readonly RelatedBug[];
   readonly links: LineLinks;
   onExplain(violation: ImportedViolation): void;
@@ -29,7 +29,10 @@ const HOW_TO_CHECK: Readonly<Record<string, string>> = {
   'SD-P2c': 'It needs a proposal and the promises of a majority.',
 };
 
-/** What was read and assumed, and the result for each property under its code. */
+/**
+ * The details of a log's verdict: what was read, what was assumed, and the result for each safety
+ * property, listed by its code.
+ */
 export function CheckDetails({
   run,
   verdict,
@@ -41,7 +44,7 @@ export function CheckDetails({
   const text = usePhraseFormatter();
   const { trace, checkResult } = run;
   const { assumptions, checkSummary, validity } = verdict;
-  // The card itself shows the leads, and the checker's notes on a run that is OK.
+  // Leave out the notes that the verdict above already shows.
   const onCard = [
     ...verdict.leads.map((lead) => lead.text),
     ...(verdict.verdict === 'ok' ? checkResult.notes : []),

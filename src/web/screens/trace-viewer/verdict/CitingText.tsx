@@ -12,7 +12,7 @@ interface Props {
   readonly links: LineLinks;
 }
 
-/** A text in which every cited line is a link. */
+/** Renders a text in which each reference to a log line is a link to that line. */
 export function CitingText({ text, links: { trace, onGoToLine } }: Props): ReactNode {
   const parts: ReactNode[] = [];
   let done = 0;

@@ -6,7 +6,7 @@ interface Props {
   readonly children: string;
 }
 
-/** Opens a new tab, so that the trace stays open. */
+/** A link to a lesson. It opens in a new tab, so that the imported log stays open. */
 export function LessonLink({ id, title, children }: Props): ReactNode {
   const href = `#scenario=${id}&view=stage`;
   return (

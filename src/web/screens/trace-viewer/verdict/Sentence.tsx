@@ -9,12 +9,15 @@ import { CitingText, type LineLinks } from './CitingText.tsx';
 interface Props {
   readonly text: PhraseOrString;
   readonly names: ShortNames;
-  /** Says "ballot 4" for a bare "4", which could be taken for a value. */
+  /** Whether to write "ballot 4" instead of a bare "4", which could be mistaken for a value. */
   readonly labelsBallots?: boolean;
   readonly links?: LineLinks;
 }
 
-/** A sentence whose values and ballots look as they do in the diagrams. */
+/**
+ * Renders a sentence about an imported log, with values and ballots named and coloured as in the
+ * diagrams.
+ */
 export function Sentence({ text, names, labelsBallots = false, links }: Props): ReactNode {
   const format = usePhraseFormatter();
   function render(part: Mention | string | number, before = ''): ReactNode {

@@ -26,7 +26,10 @@ export function VerdictBadge({ verdict, violations }: Props): ReactElement {
   );
 }
 
-/** Marks a finding that does not change the verdict. It has the colours of a broken rule. */
+/**
+ * The *Warning* badge, for a finding that does not change the verdict. It has the same colours as
+ * the badge for a broken rule.
+ */
 export function WarningBadge(): ReactElement {
   return (
     <strong className="verdict-badge" data-verdict="rule">
@@ -35,7 +38,10 @@ export function WarningBadge(): ReactElement {
   );
 }
 
-/** What the test runner said, which is independent of the verdict. */
+/**
+ * A badge that shows whether the student's own test passed or failed. That result is independent of
+ * our verdict.
+ */
 export function TestResultBadge({
   result,
 }: {

@@ -1,7 +1,10 @@
 import type { ClusterModel } from '../../../../diagrams/cluster/types.ts';
 import { buildCluster, buildQuorum, type FixedCard } from './buildModels.ts';
 
-/** In the colours of the run before it. */
+/**
+ * A value in the figure. The values have the same colours as in the run that the lesson shows
+ * before this figure.
+ */
 const APPLE = { text: 'apple', styleIndex: 0 };
 const BANANA = { text: 'banana', styleIndex: 1 };
 
@@ -24,7 +27,10 @@ const CARDS: readonly FixedCard[] = [
   },
 ];
 
-/** The liar votes twice, but the second quorum also needs an honest server of the first. */
+/**
+ * A figure of four servers, one of which lies by voting for two values. The second value still gets
+ * no quorum, because it also needs an honest server from the first quorum.
+ */
 export const BYZANTINE_QUORUMS: ClusterModel = {
   ...buildCluster(CARDS, []),
   quorums: [

@@ -27,7 +27,10 @@ const ARROWS: readonly FixedArrow[] = [
   { from: 3, to: 1, steps: [1, 2], category: 'decided', words: [Y] },
 ];
 
-/** A server applies each write when it arrives. */
+/**
+ * The "applies" notes on the figure's timeline. Each server applies a write at the moment it
+ * arrives.
+ */
 const APPLIED = ARROWS.map(({ to, steps, words }) => ({
   lane: to,
   step: steps[1],
@@ -38,7 +41,7 @@ const UNCOLOURED = buildTimeline(ARROWS, APPLIED);
 
 const CROSSED: TimelineModel = {
   ...UNCOLOURED,
-  // The writes cross as they are passed on, and their colours tell them apart.
+  // The two writes' arrows cross, so colour them by value to distinguish them.
   arrows: UNCOLOURED.arrows.map((arrow) => ({ ...arrow, value: arrow.lines[0]?.at(-1) })),
   keptStep: 0,
   lanes: [C1, C2, ...SERVERS].map((id) => ({
@@ -48,7 +51,10 @@ const CROSSED: TimelineModel = {
   })),
 };
 
-/** Each request is already where it will be in the end. */
+/**
+ * The figure's first step, which shows only the clients' requests. It is laid out like the finished
+ * timeline, so the arrows do not move in the next step.
+ */
 const REQUESTS: TimelineModel = {
   ...CROSSED,
   arrows: CROSSED.arrows.filter(({ category }) => category === 'request'),
@@ -58,7 +64,10 @@ const REQUESTS: TimelineModel = {
 
 const STORE = { slotTerm: 'instance', stateHeading: 'store', storeKey: 'a' };
 
-/** There is no log yet, so each lane ends at its server's store. */
+/**
+ * Builds a log diagram that has no slots and shows only each server's key/value store, because the
+ * lesson has not introduced the log yet.
+ */
 const buildStores = (rows: readonly FixedRow[]): LogGridModel =>
   buildLog({ ...STORE, isBesideTimeline: true, rows });
 

@@ -12,7 +12,7 @@ export const vote = (value: LogValue): FixedCell => ({
   status: 'ballot 1.S1',
 });
 
-/** The log of `course/14-any-server-leads`, just before S1 crashes. */
+/** The Multi-Paxos log from the scenario `course/14-any-server-leads`, just before S1 crashes. */
 export const PAXOS_LOG = buildLog({
   slotTerm: 'slot',
   rows: [

@@ -1,7 +1,7 @@
 import { buildLog, buildTimeline, EMPTY, emphasize } from './buildModels.ts';
 import { entry, vote, W, X, Y } from './raft.ts';
 
-/** The log at the end of `course/14-one-history`. */
+/** The Multi-Paxos log at the end of the scenario `course/14-one-history`. */
 export const HISTORY_IN_PAXOS = buildLog({
   slotTerm: 'slot',
   rows: [
@@ -13,7 +13,10 @@ export const HISTORY_IN_PAXOS = buildLog({
 
 const LEADER_ENTRIES = [W, X, Y].map((value) => entry(value, 1));
 
-/** The same messages are lost, and S2 refuses the entry that would follow a gap. */
+/**
+ * The log that Raft would have if it lost the same messages as in `HISTORY_IN_PAXOS`. S2 refuses
+ * the entry that would follow a gap.
+ */
 export const HISTORY_IN_RAFT = buildLog({
   slotTerm: 'index',
   rows: [
@@ -23,7 +26,10 @@ export const HISTORY_IN_RAFT = buildLog({
   ],
 });
 
-/** The election of `course/14-lagging-candidate`, by Raft's rules. */
+/**
+ * A timeline of the election in the scenario `course/14-lagging-candidate`, as it would go under
+ * Raft's rules.
+ */
 export const SAME_ELECTION = buildTimeline(
   [
     { from: 3, to: 2, steps: [1, 2], category: 'prepare', words: ['vote'], detail: ['for me?'] },

@@ -1,6 +1,9 @@
 import { buildCluster, type FixedCard } from './buildModels.ts';
 
-/** In the colours of the lesson's runs. */
+/**
+ * A value in the two-phase commit figures. The values have the same colours as in the lesson's
+ * runs.
+ */
 const COMMIT = { text: 'commit', styleIndex: 0 };
 const ABORT = { text: 'abort', styleIndex: 1 };
 

@@ -7,7 +7,10 @@ import { useSession } from '../../../../hooks/useSession.ts';
 import { buildThreeCases } from './threeCases.ts';
 import './proof.css';
 
-/** A later proposer's three cases, side by side. */
+/**
+ * A figure of the three cases that a later proposer can face, side by side: an earlier value was
+ * chosen, was only reported, or neither.
+ */
 export function CasesFigure(): ReactNode {
   const words = useSession(({ preferences }) => preferences.words);
   const cases = buildThreeCases((text) => renderPhrase(text, words));

@@ -36,11 +36,14 @@ export function toVoteRow({ ballot, value, voters, isChosen }: ProofBallot): Vot
   return { ballot, label: String(ballot), isActive: false, cells };
 }
 
-/** 0 if no promise reports a vote. */
+/** Returns the highest ballot of any vote that the promises report, or 0 if they report none. */
 export const getHighestReported = ({ promises }: ProofAttempt): number =>
   Math.max(0, ...promises.map(({ vote }) => vote?.ballot ?? 0));
 
-/** The earlier ballots, and below them the new one, with a button for each acceptor if the student can ask it. */
+/**
+ * Builds the table of votes for the interactive proof: the earlier ballots, and below them a row
+ * for the new ballot. If `canAsk` is true, that row has a button for asking each acceptor.
+ */
 export function buildAttemptModel(
   ballots: readonly ProofBallot[],
   attempt: ProofAttempt,
@@ -74,7 +77,10 @@ export function buildAttemptModel(
   };
 }
 
-/** Why the attempt ended as it did, or what is still missing. */
+/**
+ * Returns a sentence that explains why the selected majority leads to the value proposed, or says
+ * how many acceptors the student still has to ask.
+ */
 export function explainAttempt(
   ballots: readonly ProofBallot[],
   attempt: ProofAttempt,

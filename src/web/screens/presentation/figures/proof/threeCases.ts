@@ -9,7 +9,10 @@ const ACCEPTORS = [0, 1, 2];
 /** The majority that promises ballot 2. */
 const ASKED = [1, 2];
 
-/** The acceptors that voted for the earlier value in ballot 1, and why the outcome is right. */
+/**
+ * The figure's three cases. Each lists the acceptors that voted for the earlier value in ballot 1,
+ * and explains why the resulting proposal is right.
+ */
 const CASES: readonly { readonly voters: readonly number[]; readonly reason: Phrase }[] = [
   { voters: [0, 1], reason: phrase`Every majority includes a voter.` },
   { voters: [1], reason: phrase`For all it knows, S1 voted too.` },
@@ -19,13 +22,16 @@ const CASES: readonly { readonly voters: readonly number[]; readonly reason: Phr
 export interface ProposerCase {
   readonly title: string;
   readonly votes: VotesModel;
-  /** The words before the proposal. */
+  /** The words shown before the proposed value: "It must propose" or "It may propose". */
   readonly outcome: string;
   readonly proposal: VoteValue;
   readonly reason: string;
 }
 
-/** What the proposer of ballot 2 can find: a chosen value, one that is only reported, or neither. */
+/**
+ * Builds the three cases that the proposer of ballot 2 can face: an earlier value is chosen, is
+ * reported but not chosen, or is neither.
+ */
 export function buildThreeCases(format: (text: Phrase) => string): readonly ProposerCase[] {
   return CASES.map(({ voters, reason }) => {
     const isChosen = voters.length >= majoritySize(ACCEPTORS.length);

@@ -25,7 +25,7 @@ export function LectureClock() {
 
 const loadStartTime = (): number => Number(tabStorage.read(START_TIME_KEY)) || Date.now();
 
-/** For example, "12:05" or "1:02:05". */
+/** Formats a duration as "12:05" or "1:02:05". */
 function formatElapsed(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];

@@ -6,7 +6,7 @@ import { LessonTextScope } from '../../deck/SlideThumbnail.tsx';
 interface QuestionPreviewProps {
   readonly question: QuizQuestion;
   readonly of: LoadedSlide;
-  /** The presentation is showing this question now. */
+  /** Whether the presentation is showing this question now. */
   readonly isAsked: boolean;
 }
 

@@ -20,7 +20,10 @@ export type SendSpeakerCommand = (what: NonNullable<MessageFromSpeaker['does']>)
 interface SpeakerViewProps {
   readonly playlist: LoadedPlaylist;
   readonly status: PresentationStatus;
-  /** The presentation window is not responding. */
+  /**
+   * A notice to show while the presentation window is not responding, or null while it is
+   * connected.
+   */
   readonly absence: string | null;
   readonly sendCommand: SendSpeakerCommand;
 }

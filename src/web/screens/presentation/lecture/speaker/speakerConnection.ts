@@ -5,13 +5,16 @@ import type {
   PresentationStatus,
 } from './speakerMessages.ts';
 
-/** The speaker window's knowledge of its presentation window. */
+/** What the speaker window knows about the presentation window that it follows. */
 export interface SpeakerConnection {
   readonly stage: string | null;
   readonly heardAt: number;
   readonly programme: LoadedPlaylist | null;
   readonly standing: PresentationStatus | null;
-  /** The presentation's window has gone to another screen. */
+  /**
+   * Whether the presentation window has switched to another screen of the app, from which it may
+   * return.
+   */
   readonly isAway?: boolean;
 }
 
@@ -23,8 +26,8 @@ export const NO_CONNECTION: SpeakerConnection = {
 };
 
 /**
- * The presentation replies every second, even while hidden, so this much silence means that it is
- * gone.
+ * How long the presentation window may be silent before the speaker window considers it gone. It
+ * normally replies every second, even while hidden.
  */
 export const CONNECTION_TIMEOUT_MS = 3500;
 
@@ -33,7 +36,10 @@ export const isConnectionLost = (
   now: number,
 ): boolean => presentationId === null || now - heardAt > CONNECTION_TIMEOUT_MS;
 
-/** Why the speaker window does not follow the presentation; null while it does. */
+/**
+ * Returns the notice to show while the speaker window has no connection to the presentation, or
+ * null while it is connected.
+ */
 export function describeAbsence(connection: SpeakerConnection, now: number): string | null {
   if (!isConnectionLost(connection, now)) return null;
   return connection.isAway
@@ -41,7 +47,10 @@ export function describeAbsence(connection: SpeakerConnection, now: number): str
     : 'Looking for the presentation …';
 }
 
-/** Stays with one presentation while it responds, and ignores messages from others. */
+/**
+ * Returns the speaker window's connection state after a message from a presentation window. While
+ * one presentation keeps responding, messages from any other are ignored.
+ */
 export function applyPresentationMessage(
   connection: SpeakerConnection,
   message: MessageFromPresentation,
@@ -55,7 +64,10 @@ export function applyPresentationMessage(
   return { stage: presentationId, standing, heardAt: now, programme: message.programme ?? known };
 }
 
-/** Sent every second. Asks for a sign of life, and for the playlist if that is unknown. */
+/**
+ * Creates the ping that the speaker window sends every second to check that the presentation is
+ * still there. The ping also requests the playlist if the speaker window does not have it.
+ */
 export function createPing(connection: SpeakerConnection, now: number): MessageFromSpeaker {
   if (isConnectionLost(connection, now)) return { to: null, asks: 'programme' };
   return connection.programme

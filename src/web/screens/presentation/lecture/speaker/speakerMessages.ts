@@ -7,13 +7,16 @@ import type { SpeakerCommandId } from '../../../../services/commands/presentatio
  * the diagrams itself.
  */
 export interface PresentationStatus {
-  /** The index in the playlist. */
+  /** The index of the current slide in the playlist. */
   readonly at: number;
   readonly figureStep?: number;
   /** The script step of the question being shown, or null. */
   readonly asked: number | null;
   readonly isBlank: boolean;
-  /** During a what-if: its snapshot and the actions that led to it. */
+  /**
+   * If the presenter has deviated from the lesson, the resulting snapshot and descriptions of their
+   * actions. Otherwise it is null.
+   */
   readonly whatIf: {
     readonly snapshot: Snapshot;
     readonly done: readonly string[];
@@ -21,11 +24,15 @@ export interface PresentationStatus {
 }
 
 /**
- * Sent by the presentation window. `stage` is its id, which distinguishes it from a duplicated tab.
+ * A message from the presentation window to the speaker window. `stage` is the sender's id, which
+ * distinguishes it from a duplicated tab.
  */
 export type MessageFromPresentation = { readonly stage: string } & (
   | { readonly standing: PresentationStatus; readonly programme?: LoadedPlaylist }
-  /** `isAway` means that the page shows another screen, from which it can return. */
+  /**
+   * The presentation is closing. `isAway` means that its window has only switched to another screen
+   * of the app, and may return.
+   */
   | { readonly leaves: true; readonly isAway?: boolean }
 );
 

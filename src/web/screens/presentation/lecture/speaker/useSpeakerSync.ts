@@ -18,14 +18,19 @@ import type {
 import { openWindowChannel, type WindowChannel } from './windowChannel.ts';
 
 export interface SpeakerWindowHandle {
-  /** The id that both windows share. */
+  /**
+   * The id that the presentation window and its speaker window share, by which they find each
+   * other.
+   */
   readonly pairId: string;
-  /** Null unless the window was opened from this page. */
+  /**
+   * Returns the speaker window, or null if it was not opened from this page since the last reload.
+   */
   getWindow(): Window | null;
   setConnected(isConnected: boolean): void;
   /**
-   * Called if the window belongs to another presentation, because this tab is a duplicate of that
-   * one.
+   * Called if the speaker window already follows another presentation, which happens when this tab
+   * is a duplicate of that one.
    */
   onTaken(): void;
 }
@@ -93,7 +98,10 @@ function connectToSpeaker(
     channel.send({ stage: ownId, standing });
   }
 
-  /** A hidden window gets no animation frames, so a slide transition would never finish. */
+  /**
+   * Skips to the end of a slide transition when the window is hidden. A hidden window gets no
+   * animation frames, so the transition would never finish.
+   */
   function finishTransitionIfHidden(): void {
     if (document.hidden && session.lessonPlayer.transition.getState()) session.lessonPlayer.next();
   }
@@ -130,7 +138,8 @@ function getStatus(
   const { lesson, snapshot } = store.getState();
   const deck = order.getState();
   const slide = deck?.slides[deck.at];
-  // A text slide shows no run, although the moves of the exercise before it are still open.
+  // A text slide shows no run, even if the moves made in the preceding exercise are still in the
+  // session.
   const isWhatIf = lesson.leftAtSlide !== null && (!slide || isRunSlide(slide));
   return {
     at: order.getState()?.at ?? Math.max(0, lesson.slide),

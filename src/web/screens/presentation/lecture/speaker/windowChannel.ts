@@ -2,9 +2,15 @@ import { randomId } from '../../../../services/browser.ts';
 
 /** A message channel between two windows of one browser. */
 export interface WindowChannel<Message> {
-  /** Does nothing once the line is closed: a message may still be in preparation at that point. */
+  /**
+   * Sends a message to the other window. It does nothing after `close`, because a caller may still
+   * have been preparing a message at that point.
+   */
   send(message: Message): void;
-  /** False also if the other window can be reached only by broadcast. */
+  /**
+   * Whether the other window is known to be open. It is false if we have no reference to that
+   * window and can reach it only by broadcast.
+   */
   isPartnerOpen(): boolean;
   close(): void;
 }
@@ -18,9 +24,10 @@ interface ChannelPacket {
 }
 
 /**
- * Sends each message over both a BroadcastChannel, which reaches a window whoever opened it, and
- * `postMessage`, which works for pages without an origin. Duplicates are delivered once.
- * @param partner the other window, if this one opened it or was opened by it
+ * Opens a message channel between two windows. Each message is sent both over a BroadcastChannel,
+ * which works however the window was opened, and with `postMessage`, which works for pages without
+ * an origin. The receiver drops the duplicate.
+ * @param partner returns the other window, if one of the two opened the other
  */
 export function openWindowChannel<Outgoing, Incoming>(
   pairId: string,
@@ -50,7 +57,10 @@ export function openWindowChannel<Outgoing, Incoming>(
     receive(data);
   }
 
-  /** After a reload, a window opened from here is recognized by its `opener`. */
+  /**
+   * Whether a window is the other end of this channel. After a reload we have no reference to a
+   * window that we opened, so it is recognized by its `opener`.
+   */
   const isPartner = (other: Window) => other === partner() || other.opener === window;
 
   window.addEventListener('message', onMessage);

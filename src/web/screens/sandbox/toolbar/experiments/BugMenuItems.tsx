@@ -8,7 +8,10 @@ import { usePageSession, useSession } from '../../../../hooks/useSession.ts';
 import { usePhraseFormatter } from '../../../../hooks/useVocabulary.ts';
 import { showDetailsTab, showPanel } from '../../../../services/layout.ts';
 
-/** A few bugs, each of which plays a run in which it does harm, and the way to all the others. */
+/**
+ * Menu items for a few featured protocol bugs, each of which plays a prepared run in which that bug
+ * causes a wrong outcome. A last item opens the list of all bugs.
+ */
 export function BugMenuItems(): ReactElement {
   const session = usePageSession();
   const protocol = useSession((state) => state.scenario.cluster.protocol);
