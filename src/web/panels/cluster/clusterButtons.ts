@@ -9,7 +9,10 @@ import { NETWORK_CLICKS } from '../../services/clicks/networkClicks.ts';
 import { normalizeKeyPress } from '../../services/commands/command.ts';
 import { handleKeyOnTarget } from '../../services/commands/keyDispatch.ts';
 
-/** The clicks and keys of a server or a message. */
+/**
+ * Returns the click, key, hover and focus handlers for a server or a message in the cluster
+ * diagram.
+ */
 export function getButtonProps(
   session: Session,
   target: ClusterTarget,

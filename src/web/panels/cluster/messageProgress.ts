@@ -8,24 +8,31 @@ export type ProgressAtTime = (now: Micros) => number;
 
 export type FlightTimes = Pick<Envelope<ClusterMessage>, 'id' | 'sentAt' | 'at'>;
 
-/** The progress of a message that is neither held nor delivered manually. */
+/**
+ * Returns how far a message has travelled at the time `now`, from 0 to 1. It applies to a message
+ * that is neither held nor delivered manually.
+ */
 export function getFlightProgress({ sentAt, at }: FlightTimes, now: Micros): number {
   if (at <= sentAt) return now >= at ? 1 : 0;
   return Math.max(0, Math.min(1, (now - sentAt) / (at - sentAt)));
 }
 
 /**
- * With manual delivery time does not advance, so each message waits at a fixed position chosen by
+ * Returns the position of a message along its route, from 0 to 1, while the user delivers messages
+ * manually. Time does not advance then, so each message waits at a fixed position that depends on
  * its id.
  */
 export function getParkedProgress({ id }: FlightTimes): number {
   return PARKING_POSITIONS[id % PARKING_POSITIONS.length] ?? 0.5;
 }
 
-/** Fractions of the route at which messages wait. */
+/** The positions at which messages wait during manual delivery, as fractions of their routes. */
 export const PARKING_POSITIONS: readonly number[] = [0.5, 0.32, 0.68, 0.41, 0.59];
 
-/** How an in-flight or held message moves from the cursor onwards. */
+/**
+ * Returns a function that gives a message's progress along its route at any time from the current
+ * event onwards. A held or manually delivered message stays at one position.
+ */
 export function createProgressAtTime(
   envelope: FlightTimes,
   world: ClusterWorld,

@@ -6,7 +6,7 @@ interface PowerOffer {
   readonly Icon: LucideIcon;
 }
 
-/** What a server's power button offers, by the server's status. */
+/** The verb and icon of a server's power button, by the server's current status. */
 export const POWER_OFFERS: Readonly<Record<SimNode<unknown>['status'], PowerOffer>> = {
   up: { verb: 'Crash', Icon: Power },
   crashed: { verb: 'Restart', Icon: RotateCcw },

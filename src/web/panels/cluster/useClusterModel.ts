@@ -15,8 +15,11 @@ import { useTransitionFrame } from '../../hooks/useTransition.ts';
 import { createProgressAtTime } from './messageProgress.ts';
 
 /**
- * During a transition, it holds back what has not happened yet, so that a card changes as a message lands.
- * @param isBrief whether messages that no longer matter recede, as in the sandbox without Details
+ * Returns the model of the sandbox's cluster diagram, and the slot that it shows. During an
+ * animated step, the model lags behind the run, so that a server's card changes only when the
+ * message arrives.
+ * @param isBrief whether to de-emphasize messages that no longer matter, as the sandbox does while
+ *   the Details panel is closed
  */
 export function useClusterModel(isBrief: boolean): { model: ClusterModel; slot: number } {
   const source = useSession(useShallow((state) => getClusterSource(state, isBrief)));
@@ -29,12 +32,22 @@ export function useClusterModel(isBrief: boolean): { model: ClusterModel; slot: 
   return { model, slot: source.slot };
 }
 
-/** A dot starts far enough out to show which way it goes. */
+/**
+ * The position at which a message's dot starts, as a fraction of its arrow. It is far enough from
+ * the sender to show which way the message is going.
+ */
 const START = 0.16;
-/** A run stops just as messages are sent, so there a dot waits this far before its label's middle. */
+/**
+ * How far before the middle of its label a message's dot waits while the run is paused, as a
+ * fraction of its arrow. Playback pauses just as messages are sent, so the dot would otherwise be
+ * at the sender.
+ */
 const STOP_OFFSET = 0.06;
 
-/** A dot on each arrow follows the transition if there is one, or else the playback clock. */
+/**
+ * Returns the `MessageMotion` that moves a dot along each arrow of the cluster diagram. The dots
+ * follow the animated step if one is in progress, and otherwise the playback clock.
+ */
 export function useMessageMotion(): MessageMotion {
   const { eventAt, snapshotAt } = useSessionPart('record');
   const { transition } = useSessionPart('lessonPlayer');
@@ -43,7 +56,7 @@ export function useMessageMotion(): MessageMotion {
   const eventIndex = useSession((state) => state.eventIndex);
   const messages = useSession((state) => state.trace.messages);
   const isPlaying = useSession((state) => state.playing);
-  // When the run plays on, the dots that have waited leave from where they are.
+  // When playback resumes, the dots that were waiting continue from where they are.
   const lastStop = useRef(eventIndex);
   if (!isPlaying || eventIndex < lastStop.current) lastStop.current = eventIndex;
   return useMemo((): MessageMotion => {

@@ -44,7 +44,7 @@ export function EventRow({ event, narration, onExtraHeight, ...frame }: EventRow
   );
 }
 
-/** The effects that the headline does not mention. */
+/** Renders the effects of an event that its headline does not mention. */
 function EventDetails({ narration }: { narration: EventNarration | undefined }) {
   const others = narration?.details.filter(({ isHeadline }) => !isHeadline) ?? [];
   return others.map(({ rule, text }, i) => (

@@ -3,21 +3,21 @@ import type { ReactNode, Ref } from 'react';
 /** A row's position in the list and its highlight state. */
 export interface EventRowBaseProps {
   readonly id: string;
-  /** Zero-based, out of `total` rows. */
+  /** The row's zero-based index among the list's `total` rows. */
   readonly rowIndex: number;
   readonly total: number;
   readonly top: number;
-  /** The index of its first event. */
+  /** The index of the row's first event. */
   readonly eventIndex: number;
   readonly current: boolean;
   readonly highlighted: boolean;
-  /** The row contains a search match. */
+  /** Whether the row contains a search match. */
   readonly match: boolean;
 }
 
 interface EventRowFrameProps extends EventRowBaseProps {
   readonly selected: boolean;
-  /** A repetitive event, such as a heartbeat. */
+  /** Whether the row shows a repetitive event, such as a heartbeat. */
   readonly routine: boolean;
   readonly rowRef?: Ref<HTMLDivElement>;
   readonly children: ReactNode;

@@ -4,7 +4,7 @@ import { type EventRowBaseProps, EventRowFrame } from './EventRowFrame.tsx';
 import { formatMsWithoutUnit } from './formatMsWithoutUnit.ts';
 
 interface FoldedHeartbeatsRowProps extends EventRowBaseProps {
-  /** The index of its last event. */
+  /** The index of the last event that this row collapses. */
   readonly last: number;
 }
 

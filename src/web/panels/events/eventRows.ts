@@ -7,25 +7,34 @@ import { bisectRight } from 'd3-array';
 export interface EventRowRange {
   readonly first: number;
   readonly last: number;
-  /** The row only shows how many routine events it contains. */
+  /**
+   * Whether the row is collapsed, and shows only how many routine events (such as heartbeats) it
+   * contains.
+   */
   readonly folded: boolean;
   readonly routine: boolean;
 }
 
-/** The rows of a branch up to the cursor. */
+/**
+ * The rows of the event list, which cover the current branch of the run up to the playback
+ * position.
+ */
 export interface EventRows {
   readonly count: number;
-  /** `rowIndex` is zero-based. */
+  /** Returns the events in the row with this zero-based index. */
   at(rowIndex: number): EventRowRange;
   /** The index of the row that contains an event. */
   indexOf(eventIndex: number): number;
-  /** The event `by` selectable events away. The result may be out of range. */
+  /**
+   * Returns the index of the event that is `by` selectable events after this one, or before it if
+   * `by` is negative. The result may be out of range.
+   */
   moveBy(eventIndex: number, by: number): number;
 }
 
 const next = (eventIndex: number, by: number) => eventIndex + by;
 
-/** One row per event. */
+/** Creates rows for the event list with one row per event, up to `eventIndex`. */
 export const createPlainEventRows = (eventIndex: number): EventRows => ({
   count: eventIndex,
   at: (rowIndex) => ({ first: rowIndex + 1, last: rowIndex + 1, folded: false, routine: false }),
@@ -33,7 +42,7 @@ export const createPlainEventRows = (eventIndex: number): EventRows => ({
   moveBy: next,
 });
 
-/** One row per event in `matches`. */
+/** Creates rows for the event list with one row for each search match up to `eventIndex`. */
 export function createMatchingEventRows(matches: readonly number[], eventIndex: number): EventRows {
   const count = bisectRight(matches, eventIndex);
   return {
@@ -54,7 +63,10 @@ export function createMatchingEventRows(matches: readonly number[], eventIndex: 
 // Keyed by the branch's message array, which grows in place and is replaced on a fork.
 const foldsByBranch = new WeakMap<object, Folds>();
 
-/** The first event of each row and whether it is routine, for the events scanned so far. */
+/**
+ * The cached grouping of events into rows, for the events scanned so far. It has each row's first
+ * event, and whether the row consists of routine events such as heartbeats.
+ */
 interface Folds {
   readonly starts: number[];
   readonly routine: boolean[];
@@ -62,10 +74,10 @@ interface Folds {
 }
 
 /**
- * Folds consecutive routine events into one row. The run that contains the event `open` stays
- * expanded.
- * @param minRunLength the number of consecutive routine events needed to fold
- * @param branch a cache key whose identity changes on a fork
+ * Creates rows for the event list in which consecutive routine events, such as heartbeats, are
+ * collapsed into one row. The group that contains the event `open` stays expanded.
+ * @param minRunLength the number of consecutive routine events needed to collapse them
+ * @param branch a cache key whose identity changes when the run forks
  */
 export function createFoldedEventRows(
   branch: object,

@@ -11,7 +11,10 @@ interface VirtualListOptions {
   readonly count: number;
   /** Index of the expanded row, or -1. */
   readonly open: number;
-  /** While playing, the last row stays in view unless the user scrolled away. */
+  /**
+   * Whether the run is playing. While it plays, the last row stays in view unless the user has
+   * scrolled away.
+   */
   readonly playing: boolean;
 }
 
@@ -26,7 +29,10 @@ export function useVirtualList({ count, open, playing }: VirtualListOptions) {
   const total = getListHeight(rows);
   const latest = useRef({ rows, viewport, total });
 
-  /** When following, render the new rows before the browser has scrolled to them. */
+  /**
+   * The scroll position to render for. While the list follows its end, this is the end, so that new
+   * rows are rendered before the browser has scrolled to them.
+   */
   const top = following ? Math.max(0, total - viewport) : scrollTop;
 
   const scrollTo = useCallback(

@@ -20,7 +20,10 @@ function rowAt(y: number, { height, open, extra }: RowMetrics): number {
   return Math.max(open, Math.floor((y - extra) / height));
 }
 
-/** Includes overscan. `end` is exclusive. */
+/**
+ * Returns the range of rows to render at this scroll position, including a few extra rows on each
+ * side. `end` is exclusive.
+ */
 export function getVisibleRowRange(
   scrollTop: number,
   viewport: number,

@@ -17,10 +17,16 @@ import './roleStep.css';
 
 const CURRENT_STATE = '.machine-state[aria-current]';
 const LINES_THAT_RAN = '.code > [data-ran="true"]:not(:has(.code-fold))';
-/** In pixels. It clears the fade at the Inspector's lower edge. */
+/**
+ * The margin to keep around lines that are scrolled into view, in pixels. It keeps them clear of
+ * the fade at the Inspector's lower edge.
+ */
 const REVEAL_MARGIN = 6;
 
-/** One step of one role: the one that the caption is about, unless the user has selected another. */
+/**
+ * The Inspector panel, which shows how one role of one server handled one event. It follows the
+ * caption, unless the user has selected something else.
+ */
 export function InspectorPanel(): ReactElement {
   const subject = useSubject();
   const selection = useSession((state) => state.selection);
@@ -35,20 +41,22 @@ export function InspectorPanel(): ReactElement {
   const showsChart = hasChart && wantsChart;
   const showsEvent = !message && !showsSlot && (role === null || selection?.kind === 'event');
 
-  // The answer is at the top, so another subject starts there. Asking the element would force a layout on every step.
+  // The key information is at the top, so scroll back there when the subject changes. The scroll
+  // state is kept in a ref, because reading it from the element would force a layout on every step.
   const isScrolled = useRef(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: see above
   useEffect(() => {
     if (isScrolled.current) scroller.current?.scrollTo({ top: 0 });
   }, [server, seq, role, selection, subject.isPinned || describedEvent]);
 
-  // A selected message's own answer comes before the chart.
+  // If a message is selected, the lines that handled it take priority over the chart.
   const answer = showsChart && !message ? CURRENT_STATE : LINES_THAT_RAN;
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these can move the answer
   useEffect(() => {
     const inspector = scroller.current;
     if (!inspector) return;
-    // A new observer reports once after the next layout, so measuring then forces none.
+    // A new observer reports once after the next layout, so measuring at that point forces no extra
+    // layout.
     const observer = new ResizeObserver(() => reveal(inspector, answer));
     observer.observe(inspector);
     return () => observer.disconnect();
@@ -95,8 +103,9 @@ export function InspectorPanel(): ReactElement {
 }
 
 /**
- * Scrolls the Inspector down until the last element that matches is in view, or the first is at the
- * top. In a low window a chart or a long handler is higher than the Inspector.
+ * Scrolls the Inspector down until the last element that matches `selector` is in view, or until
+ * the first match reaches the top. In a short window, a chart or a long handler can be taller than
+ * the Inspector.
  */
 function reveal(inspector: HTMLElement, selector: string): void {
   const marked = [...inspector.querySelectorAll(selector)];

@@ -6,10 +6,13 @@ import { usePageSession, useSession } from '../../hooks/useSession.ts';
 import { useProtocolTerms } from '../../hooks/useVocabulary.ts';
 import { formatRole } from './roles/statechartLabels.ts';
 
-/** PMMC's roles share one row only with this. */
+/** Shorter button labels for some roles. PMMC's role buttons need them to fit on one row. */
 const SHORT_LABELS: Readonly<Record<string, string>> = { service: 'Store' };
 
-/** A button for each role, which shows its last step in the subject's slot without moving the run. */
+/**
+ * Renders a button for each role. Clicking one shows that role's last step in the inspected slot,
+ * without changing the playback position.
+ */
 export function RoleButtons({ subject }: { readonly subject: Subject }): ReactElement {
   const { record, store, select, pickRole } = usePageSession();
   const pickServer = usePickServer();

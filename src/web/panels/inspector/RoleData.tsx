@@ -20,24 +20,37 @@ import { countFittingBlocks } from './fitBlocks.ts';
 interface RoleDataProps {
   readonly subject: ServerSlot;
   readonly role: string;
-  /** In em. The variables that do not fit wait behind a click. */
+  /**
+   * The space available for the variables, in em. Those that do not fit are collapsed under *All
+   * variables*.
+   */
   readonly room: Size;
   readonly isOpen: boolean;
   onToggle(isOpen: boolean): void;
-  /** A button that shares the last line. */
+  /** A button to render on the last line, next to *All variables*. */
   readonly children: ReactNode;
 }
 
-/** In em of the Inspector's text. The servers' progress may wrap below their names. */
+/**
+ * The heights of the table of other servers' progress and of the reply count, in em of the
+ * Inspector's text. The table's values may wrap below the servers' names.
+ */
 const HEIGHTS = { heardProgress: 3, tally: 1.7 };
 
-/** The code is read together with what the server has heard, so it always leaves this much room. */
+/**
+ * Returns the height, in em, needed to show what the server has heard from others: their progress,
+ * or its count of replies. The pseudo-code is read together with this, so it always leaves this
+ * much space.
+ */
 export function getHeardHeight(snapshot: Snapshot, subject: ServerSlot, role: string): number {
   if (role === getForgettingRole(snapshot.protocol)) return HEIGHTS.heardProgress;
   return findOpenTally(snapshot, subject, role) ? HEIGHTS.tally : 0;
 }
 
-/** The variables of one role, apart from those in the servers' table. */
+/**
+ * Shows the variables of one role on one server, except those that the *Servers* table already
+ * shows.
+ */
 export function RoleData({
   subject,
   role,
@@ -55,7 +68,7 @@ export function RoleData({
   const replicas = hasStore ? getReplicaViews(snapshot) : [];
   const keyCount = replicas.find(({ server }) => server === subject.server)?.entries.length ?? 0;
   const fitting = blocks.slice(0, countFittingBlocks(blocks, room, keyCount));
-  // A warning about a bug never waits.
+  // A warning about a bug is never collapsed.
   const shown = blocks.filter((block) => fitting.includes(block) || block.kind === 'bug');
   const others = [...blocks.filter((block) => !shown.includes(block)), ...summary];
   return (
@@ -74,7 +87,10 @@ export function RoleData({
   );
 }
 
-/** The replies that have reached the server, which may be fewer than the acceptors have sent. */
+/**
+ * A proposer's or leader's count of replies in a phase that still needs more. It counts the replies
+ * that have arrived, which may be fewer than the acceptors have sent.
+ */
 interface OpenTally {
   readonly phase: number;
   readonly replies: readonly Address[];
@@ -103,7 +119,10 @@ function Tally({ phase, replies, needed }: OpenTally): ReactElement {
   );
 }
 
-/** How far this server knows each server to be, which limits what it may forget. */
+/**
+ * Shows the progress (Done or last applied slot) that this server has heard from each server. Those
+ * values limit what it may forget.
+ */
 function HeardProgress({ server }: { readonly server: Address }): ReactNode {
   const snapshot = useSession((state) => state.snapshot);
   const cluster = useSession(({ scenario }) => scenario.cluster);

@@ -26,18 +26,30 @@ interface RoleStepViewProps {
   readonly showsChart: boolean;
   /** The Inspector's size. All lengths are in em. */
   readonly size: Size;
-  /** A selected message's title and fields stand above the step. */
+  /**
+   * Whether a selected message's title and fields are shown above this view, and so take some of
+   * its height.
+   */
   readonly isBelowMessage: boolean;
 }
 
-/** The code folds to leave this much room for the variables, once the user has opened them. */
+/**
+ * The height, in em, to leave for the role's variables once the user has expanded them. The
+ * pseudo-code collapses lines to make this space.
+ */
 const OPEN_VARIABLES_HEIGHT = 7;
 const MESSAGE_HEIGHT = 4;
 const WARNING_HEIGHT = 3;
-/** The Inspector's bar, the roles, the cause and the transition, and the source below the chart. */
+/**
+ * The total height, in em, of everything above and below the statechart: the Inspector's top bar,
+ * the role buttons, the lines that give the cause and the transition, and the source file's name.
+ */
 const HEIGHT_AROUND_CHART = 15;
 
-/** What arrived, the code or the transition that handled it, and the role's data. */
+/**
+ * Shows one step of one role in the Inspector: the message or timer that caused it, the pseudo-code
+ * or transition that handled it, and the role's variables.
+ */
 export function RoleStepView({
   subject,
   role,

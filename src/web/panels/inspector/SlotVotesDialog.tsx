@@ -8,7 +8,10 @@ interface SlotVotesDialogProps {
   onClose(): void;
 }
 
-/** Answers "Why this value?" without replacing the sandbox's picture. */
+/**
+ * The *Why this value?* dialog, which shows a slot's votes without replacing the sandbox's main
+ * diagram.
+ */
 export function SlotVotesDialog({ slot, onClose }: SlotVotesDialogProps): ReactElement {
   const terms = useProtocolTerms();
   return (

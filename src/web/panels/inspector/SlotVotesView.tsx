@@ -12,11 +12,15 @@ import './slotVotesView.css';
 
 const FIRST_BALLOTS_SHOWN = 5;
 
-/** A visit to a slot ends at its first decision, but later ballots may have had to adopt its value. */
+/**
+ * Returns the point in the run from which to read a slot's votes. While the user is revisiting a
+ * slot's round, this is the point they came from. The revisit ends at the slot's first decision,
+ * but later ballots may have had to adopt its value.
+ */
 const getLastKnown = (state: SessionState): Pick<SessionState, 'snapshot' | 'eventIndex'> =>
   (state.lookBack.round && state.visitOrigin) ?? state;
 
-/** A slot's votes diagram, with a sentence for each ballot in it. */
+/** Shows the diagram of all votes in one slot, with a sentence that explains each ballot. */
 export function SlotVotesView({ slot }: { readonly slot: number }): ReactElement {
   const snapshot = useSession((state) => getLastKnown(state).snapshot);
   const trace = useSession((state) => state.trace);

@@ -5,8 +5,8 @@ import { getWhatIfCommands } from '../../services/clicks/whatIfCommands.ts';
 import { ActionButtons } from './ActionButtons.tsx';
 
 /**
- * Offers alternatives to what happened to a past message or event. Renders nothing if there are
- * none.
+ * Renders buttons that change what happened to a past message or event, such as dropping the
+ * message. Renders nothing if no change is possible.
  */
 export function WhatIfButtons({
   target: selection,

@@ -3,13 +3,16 @@ import { formatBallot } from '#protocols/shared/ballot';
 import { formatServers } from '#protocols/shared/ruleText';
 import type { Value } from '#protocols/shared/value';
 
-/** Text, or a value that is drawn as a chip. */
+/** A part of a sentence: either text, or a value that is drawn as a coloured badge. */
 export type SentencePart = string | { readonly value: Value };
 
 const formatAcceptors = (promises: readonly BallotPromise[]): string =>
   formatServers(promises.map(({ acceptor }) => acceptor).toSorted((a, b) => a - b));
 
-/** Who promised a ballot, and whether its value was free or forced. */
+/**
+ * Returns a sentence that says who promised a ballot, and whether its proposer was free to choose a
+ * value or had to adopt one.
+ */
 export function describeBallot(ballot: SlotBallot, majority: number): readonly SentencePart[] {
   const { promises, proposals, highestReport } = ballot;
   const counted = promises.filter(({ fate }) => fate === 'counted');

@@ -6,7 +6,10 @@ import { formatBallot } from '#protocols/shared/ballot';
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
 import type { MessageField } from '#protocols/shared/viewModels';
 
-/** A message's ballot and payload. Long slot maps are cut to the slots around `currentSlot`. */
+/**
+ * Returns a message's ballot and payload as name and value pairs. A long map of slots is cut down
+ * to the slots around `currentSlot`.
+ */
 export function getMessageFields(
   message: ClusterMessage,
   terms: ProtocolLabels,

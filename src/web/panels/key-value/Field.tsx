@@ -5,7 +5,10 @@ interface FieldProps {
   readonly label: string;
   readonly isInvalid?: boolean;
   readonly value: string;
-  /** A value with more characters than this takes the label's room. */
+  /**
+   * The maximum length of the value, in characters, at which the label is still shown. A longer
+   * value hides the label and takes its space.
+   */
   readonly maxLengthBesideLabel?: number;
   onChange(value: string): void;
 }

@@ -3,7 +3,10 @@ import { useStore } from 'zustand';
 import { usePageSession } from '../../hooks/useSession.ts';
 import { SendingSwitch } from './SendingSwitch.tsx';
 
-/** Keeps the cluster busy. */
+/**
+ * The *Keep sending* switch. While it is on, each client sends a new request as soon as it has its
+ * answer.
+ */
 export function KeepSendingSwitch(): ReactElement {
   const { store, playback, visits } = usePageSession();
   const isOn = useStore(store, (state) => state.keepsSending);

@@ -15,7 +15,7 @@ import { useHighlightedCall } from './useHighlightedCall.ts';
 const MAX_RECENT = 8;
 
 interface RequestListProps {
-  /** Lists only the first request, for a place with one line. */
+  /** Whether to show only one request, for a place that has a single line. */
   readonly isBrief?: boolean;
 }
 
@@ -26,11 +26,13 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
   const scenario = useSession((state) => state.scenario);
   const snapshot = useSession((state) => state.snapshot);
   const listed = useMemo(() => getListedCalls(snapshot), [snapshot]);
-  // A client that keeps sending always waits, so its answers would never be seen.
+  // With *Keep sending* on, the newest request is always waiting, so showing it would hide every
+  // answer.
   const isKeptBusy = useSession(({ keepsSending, playing }) => keepsSending && playing);
   const { clerks, nodes } = snapshot.world;
   const queued = countQueuedCalls(snapshot.world);
-  // An earlier answer would be taken for that of a request which is stuck, or which the user has just queued.
+  // An earlier answer would be mistaken for the answer to a request that is stuck, or that the user
+  // has just queued.
   const isRetrying = listed.some(
     ({ returnedAt, tries }) => returnedAt === null && tries.length > 1,
   );
@@ -44,7 +46,10 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
   const countsQueue = isBrief && queued > 0;
   const highlighted = useHighlightedCall();
 
-  /** With Details open, a click on the past selects it for the inspector. */
+  /**
+   * Handles a click on a request. With the Details panel open, it selects the request for the
+   * Inspector. Otherwise it goes to the request's outcome in the run.
+   */
   function show({ clerk, id }: ClerkCall): void {
     const request = store
       .getState()
@@ -105,7 +110,10 @@ function getListedCalls({ world, facts: { calls } }: Snapshot): readonly ClerkCa
   return [...new Set([...outstanding, ...recent])];
 }
 
-/** A basic Paxos client asks one server at a time. With a leader, it asks all at once. */
+/**
+ * Returns the status of an unanswered request, such as "waiting at S1, try 2". It names no servers
+ * if the client asked all of them, as it does in protocols with a leader.
+ */
 function describeWait({ tries }: ClerkCall, serverCount: number): string {
   const asked = tries.at(-1)?.servers ?? [];
   const isAll = asked.length > 1 && asked.length === serverCount;

@@ -8,7 +8,10 @@ interface SendingSwitchProps {
   onToggle(): void;
 }
 
-/** The switch that stands beside the form for requests, or beside the form for the library's calls. */
+/**
+ * The on/off switch for sending automatically, as in *Keep sending*. It appears beside the form for
+ * key/value requests, or beside the form for Paxos library calls.
+ */
 export function SendingSwitch(props: SendingSwitchProps): ReactElement {
   const { label, title, isOn, onToggle } = props;
   return (

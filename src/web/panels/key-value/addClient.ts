@@ -2,7 +2,10 @@ import type { CopiedAction } from '#engine/history/undoHistory';
 import { MAX_CLERKS } from '#engine/scenario/format/limits';
 import { type ClientsSession, replayWithClients } from '../../services/saving/changeClients.ts';
 
-/** Adds a client, which has been idle so far. */
+/**
+ * Adds a client to the current run. The run is replayed as if that client had existed, idle, from
+ * the start.
+ */
 export async function addClient(session: ClientsSession): Promise<void> {
   const { scenario, eventIndex, visitOrigin, work } = session.store.getState();
   const { clerks } = scenario.cluster;

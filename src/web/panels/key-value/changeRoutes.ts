@@ -11,13 +11,17 @@ import { getCalledServers } from '#engine/snapshot/obstacles';
 import { findWaitingRequest } from '#engine/snapshot/requestOutlook';
 import { isJsonEqual } from '#lib/json';
 
-/** Sets where clients send their requests. A client that waits in vain for other servers goes there at once. */
+/**
+ * Sets which servers the clients send their requests to. If a client is stuck waiting for other
+ * servers, its current request is redirected immediately.
+ */
 export function changeRoutes(session: Session, options: RequestOptions): void {
   const state = session.store.getState();
   const { snapshot, requestOptions, eventIndex, length } = state;
   session.setRequestOptions(options);
   const request = findWaitingRequest(snapshot);
-  // In the past, an action would leave the later ones behind.
+  // Do not redirect while viewing the past, because a new action there would fork the run and leave
+  // the later actions behind.
   if (!request || !('client' in request) || eventIndex < length) return;
   const { client } = request;
   const route = getRoute(options, snapshot, client);

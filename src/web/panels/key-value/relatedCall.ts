@@ -12,8 +12,8 @@ interface RunContext {
 }
 
 /**
- * The client call for a selection: the call itself, one of its messages, or the instance in which
- * it was chosen.
+ * Returns the client call that a selection relates to, or null. The selection can be the call
+ * itself, one of its messages, or the slot in which it was chosen.
  */
 export function findRelatedCall(
   target: SelectionTarget | null,

@@ -8,12 +8,15 @@ import { findRequestError, listRequestValues, submitClerkCall } from './clerkCal
 
 interface RequestFields {
   readonly key: string;
-  /** Null until the user has typed one. */
+  /** The value that the user has typed, or null if they have not typed one yet. */
   readonly value: string | null;
 }
 
 interface KeptFields extends RequestFields {
-  /** The run in which these fields were refused, until they are mended. */
+  /**
+   * The scenario in which sending these fields failed validation. It is reset to null once the user
+   * has corrected them.
+   */
   readonly refusedIn: Scenario | null;
 }
 
@@ -21,7 +24,7 @@ interface RequestForm extends RequestFields {
   /** Why the request could not be sent. */
   readonly error: string | null;
   change(fields: Partial<RequestFields>): void;
-  /** Sends the request from each of these clients, which all write values of their own. */
+  /** Sends the typed request from each of these clients. Each client writes a different value. */
   send(op: OperationKind, clients: readonly Address[]): void;
 }
 
@@ -30,7 +33,10 @@ const useFields = createKeptState<KeptFields>({ key: 'a', value: null, refusedIn
 const findError = ({ key, value }: RequestFields): string | null =>
   findRequestError(key, value ?? '');
 
-/** The request that has been typed, which the form and the clients' menu share. */
+/**
+ * Returns the state of the typed key/value request, with functions to edit and send it. The request
+ * form and the clients' menu share this state.
+ */
 export function useRequestForm(): RequestForm {
   const session = usePageSession();
   const [fields, setFields] = useFields(session.store);

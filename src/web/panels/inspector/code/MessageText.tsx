@@ -9,7 +9,10 @@ import { fitEntryLabel } from '../../../diagrams/fitEntryLabel.ts';
 import { useSession } from '../../../hooks/useSession.ts';
 import { useProtocolTerms } from '../../../hooks/useVocabulary.ts';
 
-/** In em. A chip with this much text fits into a row of the messages in flight. */
+/**
+ * The maximum width of the text in a value's badge, in em. A badge of this size fits in a row of
+ * the list of messages in flight.
+ */
 const MAX_TEXT_WIDTH = 6.4;
 
 interface RunValueProps {
@@ -28,7 +31,7 @@ export function RunValue({ value, maxWidth = MAX_TEXT_WIDTH }: RunValueProps): R
   );
 }
 
-/** A message with the words and chips that it has in the timeline. */
+/** Renders a message's label with the same words and value badges as in the timeline. */
 export const MessageText = memo(function MessageText({
   message,
 }: {

@@ -5,29 +5,45 @@ import { clamp, type Size } from '#lib/geometry';
 import { getTextWidth } from '../../../diagrams/textWidth.ts';
 import { foldHandlersThatRan, foldLines, type ShownLine } from './foldLines.ts';
 
-/** All lengths are in em of the Inspector's text, and follow codeListing.css and roleStep.css. */
+/**
+ * The width of one character of pseudo-code. All lengths in this file are in em of the Inspector's
+ * text, and must match codeListing.css and roleStep.css.
+ */
 const CHARACTER_WIDTH = 0.53;
 const ROW_HEIGHT = 1.25;
 const INDENT_CHARACTERS = 2;
 const MARGINS = { code: 2.2, data: 4 };
-/** The Inspector's bar, the roles, the cause and the line below the code, whose gaps grow with it. */
+/**
+ * The height of the Inspector's parts other than the pseudo-code: its top bar, the role buttons,
+ * the cause, and the line below the code. It is `fixed` em plus a `share` of the Inspector's
+ * height, because the gaps grow with that height.
+ */
 const AROUND_CODE = { fixed: 5.5, share: 0.22 };
-/** What of that stands above the code. The lines that ran may push the rest out of view. */
+/**
+ * The part of `AROUND_CODE` that is above the pseudo-code. The lines that ran may push the part
+ * below the code out of view.
+ */
 const ABOVE_CODE = { fixed: 4.2, share: 0.15 };
 const VALUE_WIDTHS = { gap: 0.6, chip: 3, verdict: 1.2 };
-/** The handler that ran is folded before the gap gets smaller than `least`, and the others before `usual`. */
+/**
+ * The gaps between lines of pseudo-code, in em. Lines of the handler that ran are hidden rather
+ * than let the gap fall below `least`. Other handlers are shown only if the gap can be at least
+ * `usual`.
+ */
 const LINE_GAPS = { least: 0.18, usual: 0.45, most: 0.72 };
 
 interface FittedCode {
   readonly lines: readonly ShownLine[];
   readonly lineGap: number;
-  /** What the code leaves, besides `dataHeight`. */
+  /** The space that remains below the pseudo-code, in addition to the reserved `dataHeight`. */
   readonly spareRoom: Size;
 }
 
 /**
- * @param notesHeight the room that a message or a warning takes above the code
- * @param dataHeight the room to leave below the code
+ * Chooses which lines of pseudo-code to show, and the gap between them, so that they fit in the
+ * Inspector.
+ * @param notesHeight the height that a selected message or a warning takes above the code, in em
+ * @param dataHeight the height to leave free below the code, in em
  */
 export function fitCode(
   lines: readonly StepLine[],

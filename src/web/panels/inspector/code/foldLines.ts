@@ -3,16 +3,17 @@ import type { StepLine } from '#engine/session/views/roleStep';
 import { isMinorLine } from '#protocols/shared/pseudocode';
 
 export interface ShownLine extends StepLine {
-  /** It stands for a whole handler, of which it is the first line. */
+  /** Whether this is the first line of a collapsed handler, and represents the whole handler. */
   readonly isFolded?: boolean;
 }
 
 /**
- * The handlers that ran, as whole as `room` allows. Minor lines give way first, and then the lines
- * furthest from those that ran. A line that ran always stays, and so do those that enclose it.
- * An `else` never shows without its `if`, and a branch that did not run shows whole or not at all.
- * If room is left, each other handler gets one line.
- * @param extraGap what each line gets before room counts as left
+ * Returns the lines of pseudo-code to show in a height of `room`, keeping as much as possible of
+ * the handlers that ran. Minor lines are dropped first, and then the lines furthest from those that
+ * ran. A line that ran is always kept, along with the lines that enclose it. An `else` never
+ * appears without its `if`, and a branch that did not run appears whole or not at all. If space is
+ * left, each other handler gets one line.
+ * @param extraGap the extra height that every line must get before any other handler is added
  */
 export function foldLines(
   lines: readonly StepLine[],
@@ -73,8 +74,9 @@ export function foldLines(
 }
 
 /**
- * Folds handlers that ran to their first lines, until the lines that ran fit `room`. Those that ran
- * the fewest lines go first, and of two such the later. One handler always stays open.
+ * Collapses handlers that ran to their first lines, until the lines that ran fit in a height of
+ * `room`. The handler that ran the fewest lines is collapsed first, and in a tie the later one. One
+ * handler always stays expanded.
  */
 export function foldHandlersThatRan(
   lines: readonly StepLine[],

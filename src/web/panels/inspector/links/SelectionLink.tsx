@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { SelectionTarget } from '#engine/snapshot/selectionTarget';
 import { useSessionPart } from '../../../hooks/useSession.ts';
 
-/** Highlights its target in all views on hover, and selects it on click. */
+/** A link that highlights its target in all views on hover, and selects the target on click. */
 export function SelectionLink({
   target,
   children,

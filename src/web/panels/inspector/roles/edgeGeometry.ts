@@ -3,7 +3,10 @@ import { type Box, clamp, type Point } from '#lib/geometry';
 import { formatSvgNumber } from '../../../design-system/roundedBox.ts';
 import { getCentre } from './machineLayout.ts';
 
-/** An arrow stops this far from a pill. All lengths are in em. */
+/**
+ * The gap between the end of a transition's arrow and a state's rounded box. All lengths in this
+ * file are in em.
+ */
 const CLEARANCE = 0.2;
 const CORNER_RADIUS = 0.7;
 const TIP = { length: 0.48, spread: 0.55 };
@@ -17,13 +20,19 @@ const move = ({ x, y }: Point, angle: number, distance: number): Point => ({
   y: y + distance * Math.sin(angle),
 });
 
-/** The nearest point on the line between the centres of a pill's round ends. */
+/**
+ * Returns the point nearest to `towardsX` on the horizontal centre line of a state's rounded box,
+ * between the centres of its two round ends.
+ */
 function findOnAxis({ x, y, width, height }: Box, towardsX: number): Point {
   const radius = height / 2;
   return { x: clamp(towardsX, x + radius, x + width - radius), y: y + radius };
 }
 
-/** It is negative inside the pill. */
+/**
+ * Returns the distance from a point to the outline of a state's rounded box. The distance is
+ * negative if the point is inside.
+ */
 export const getDistanceFromPill = (point: Point, pill: Box): number =>
   getDistance(point, findOnAxis(pill, point.x)) - pill.height / 2;
 
@@ -37,13 +46,21 @@ function trimStart(points: readonly Point[], pill: Box): Point[] {
   return [inside, ...points.slice(1)];
 }
 
-/** Cuts off the ends of a line that starts inside one pill, or on a frame, and ends inside another. */
+/**
+ * Trims a transition's line so that it starts and ends just outside the rounded boxes of its two
+ * states.
+ * @param from the source state's box, or null if the line starts elsewhere, such as on a frame, and
+ *   needs no trimming there
+ */
 export function trimToPills(points: readonly Point[], from: Box | null, to: Box): readonly Point[] {
   const started = from ? trimStart(points, from) : points;
   return trimStart(started.toReversed(), to).reverse();
 }
 
-/** A loop at a corner is small, since it must fit between whatever surrounds its state. */
+/**
+ * The geometry of a self-transition's loop for each position around its state. A loop at a corner
+ * is small, because it must fit between whatever surrounds the state.
+ */
 const LOOPS = {
   above: { end: 0, angle: -Math.PI / 2, radius: 0.85 },
   left: { end: -1, angle: Math.PI, radius: 0.55 },
@@ -52,7 +69,10 @@ const LOOPS = {
   'lower corner': { end: 1, angle: 0.9, radius: 0.5 },
   'right corner': { end: 1, angle: -0.9, radius: 0.5 },
 };
-/** How far a loop runs to either side of its outermost point, in radians. */
+/**
+ * How far the arc of a self-transition's loop extends on each side of its outermost point, in
+ * radians.
+ */
 const LOOP_SWEEP = 2.1;
 const LOOP_SEGMENTS = 7;
 
@@ -83,7 +103,10 @@ export function getLinePath(points: readonly Point[]): string {
   return parts.join('');
 }
 
-/** An open arrowhead at the last point. A tight loop gets a smaller one. */
+/**
+ * Returns the SVG path of an open arrowhead at the last point. The arrowhead is smaller if the last
+ * segment is short, as in a tight loop.
+ */
 export function getTipPath(points: readonly Point[]): string {
   const [before, tip] = points.slice(-2) as [Point, Point];
   const length = Math.min(TIP.length, 1.15 * getDistance(before, tip));

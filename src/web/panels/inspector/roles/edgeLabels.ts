@@ -11,7 +11,7 @@ export interface EdgeLabel extends Omit<PlacedLabel, 'isTaken'> {
   readonly transitions: readonly StatechartTransition[];
 }
 
-/** All lengths are in em. */
+/** The height of one line of an edge's label. All lengths in this file are in em. */
 const LINE_HEIGHT = 1.2;
 const GAP = { x: 0.5, y: 0.25 };
 
@@ -20,7 +20,10 @@ function findWords({ words }: ChartPlan, { guard, actions, event }: StatechartTr
   return candidates.find(Boolean) ?? formatMachineEvent(event);
 }
 
-/** Transitions that share an edge are alternatives, and each gets its own lines. */
+/**
+ * Places the lines of the label of one statechart edge. Transitions that share the edge are
+ * alternatives, and each distinct wording gets its own lines.
+ */
 export function placeEdgeLabels(
   transitions: readonly StatechartTransition[],
   points: readonly Point[],

@@ -17,19 +17,25 @@ import { getCentre, getMarksBox, PILL_HEIGHT, type PlacedState } from './machine
 interface ChartState extends PlacedState {
   readonly discSide: Side;
   readonly discShift: number;
-  /** The room for a loop that is drawn only when it has just been taken. */
+  /**
+   * The points of a loop on this state, for a self-transition that has no permanent edge. The loop
+   * is drawn only when such a transition has just been taken.
+   */
   readonly spareLoop: readonly Point[];
 }
 
 interface ChartEdge {
-  /** For example, "idle > preparing" or "frame > decided". */
+  /** The edge's source and target, such as "idle > preparing" or "frame > decided". */
   readonly id: string;
   readonly transitions: readonly StatechartTransition[];
   readonly points: readonly Point[];
   readonly labels: readonly EdgeLabel[];
 }
 
-/** What stays in place throughout a run. All lengths are in em. */
+/**
+ * The geometry of a statechart's states and edges, which does not change during a run. All lengths
+ * are in em.
+ */
 export interface StatechartLayout extends Size {
   readonly origin: Point;
   readonly states: readonly ChartState[];
@@ -55,7 +61,10 @@ const LAYOUTS: Readonly<Record<ChartDirection, WeakMap<RoleChart, StatechartLayo
   down: new WeakMap(),
 };
 
-/** Puts the states and transitions that a run can reach in the places that its protocol gives them. */
+/**
+ * Lays out the states and transitions that a run can reach, at the positions that the protocol's
+ * chart plan specifies. The result is cached.
+ */
 export function layoutStatechart(machine: RoleChart, direction: ChartDirection): StatechartLayout {
   const layout = LAYOUTS[direction].get(machine) ?? buildLayout(machine, direction);
   LAYOUTS[direction].set(machine, layout);
@@ -65,7 +74,10 @@ export function layoutStatechart(machine: RoleChart, direction: ChartDirection):
 const MAX_ZOOM = 1.3;
 const MAX_STRETCH = 1.8;
 
-/** Fills the room with larger text, as far as its width allows, and then with longer arrows. */
+/**
+ * Lays out a statechart to fill the area `room`. It first enlarges the text, as far as the width
+ * allows, and then lengthens the arrows vertically.
+ */
 export function fitStatechart(
   machine: RoleChart,
   direction: ChartDirection,
@@ -79,7 +91,10 @@ export function fitStatechart(
   return { chart: buildLayout(machine, direction, stretch), zoom };
 }
 
-/** @param factor multiplies the plan's vertical distances */
+/**
+ * Computes a statechart's geometry from the protocol's chart plan.
+ * @param factor the factor by which to stretch the plan's vertical distances
+ */
 function buildLayout(machine: RoleChart, wanted: ChartDirection, factor = 1): StatechartLayout {
   const { protocol, role, initial } = machine.chart;
   const plan = getChartPlan(protocol, role);
@@ -133,7 +148,10 @@ function buildLayout(machine: RoleChart, wanted: ChartDirection, factor = 1): St
 
 const leavesFrame = (edgeId: string): boolean => edgeId.startsWith(`${FRAME} >`);
 
-/** Every change of state gets an edge, and so do the loops that the plan names. */
+/**
+ * Groups the transitions by the edge that draws them. Every change of state gets an edge, and so do
+ * the self-transitions that the protocol's chart plan lists.
+ */
 function groupByEdge(
   all: readonly StatechartTransition[],
   framed: readonly string[],
@@ -176,7 +194,10 @@ function getEntry(initial: Box, runsDown: boolean): readonly Point[] {
 
 type Stretch = (y: number) => number;
 
-/** A pill keeps its height, so whatever is level with it moves with it. */
+/**
+ * Returns a function that stretches a chart's y coordinates by `factor`. A state's box keeps its
+ * height, so any point level with a state moves by the same amount as that state.
+ */
 function createStretch({ states }: ChartPlaces, factor: number): Stretch {
   const rows = Object.values(states).map(({ at }) => at[1]);
   return function stretch(y) {

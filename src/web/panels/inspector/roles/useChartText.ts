@@ -1,7 +1,11 @@
 import { translateVocabulary } from '#protocols/shared/translateVocabulary';
 import { useSession } from '../../../hooks/useSession.ts';
 
-/** Charts and pseudo-code contain no user text, so they are translated as a whole. */
+/**
+ * Returns a function that converts text into the vocabulary that the user has selected. It converts
+ * the whole string, which is safe for statecharts and pseudo-code because they contain no user
+ * text.
+ */
 export function useChartText(): (text: string) => string {
   const vocabulary = useSession(({ preferences }) => preferences.words);
   return (text) => translateVocabulary(text, vocabulary);

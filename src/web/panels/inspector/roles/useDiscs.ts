@@ -10,27 +10,35 @@ import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 import { useTransitionFrame } from '../../../hooks/useTransition.ts';
 import { useProtocolTraits } from '../../../hooks/useVocabulary.ts';
 
-/** Whose discs a machine shows, and what a click on one does. */
+/**
+ * Options for the server badges on a state machine: which servers get one, and what clicking one
+ * does.
+ */
 export interface DiscOptions {
   readonly subject: StripSubject;
-  /** Only the subject's server has a disc. */
+  /** Whether only the server in `subject` gets a badge. */
   readonly isSingle?: boolean | undefined;
   readonly onPick?: ((server: Address) => void) | undefined;
 }
 
-/** The run at the moment that the machines show. */
+/** Returns the snapshot of the run at the event that the state machines are showing. */
 export function useSubjectSnapshot({ lastEvent }: StripSubject): Snapshot {
   const latest = useSession((state) => state.snapshot);
   const snapshot = useSessionPart('record').snapshotAt(lastEvent);
   return snapshot ?? latest;
 }
 
-/** A step also passes the events that change nothing. */
+/**
+ * The maximum number of events that a move through the run may cover and still count as a single
+ * step. One step also skips over events that change nothing.
+ */
 const MAX_EVENTS_IN_STEP = 5;
 
 /**
- * A disc that slid to another slot's state, or across a jump in the run, would suggest a transition.
- * In a fast run, it would still be on its way when the log has moved on.
+ * Whether server badges should slide to their new states instead of jumping. They jump when the
+ * diagram switches to another slot or the run skips ahead or back, because sliding would suggest a
+ * transition. They also jump in a fast run, where they would still be moving after the log has
+ * changed.
  */
 export function useIsSliding({ seq, lastEvent: eventIndex }: StripSubject): boolean {
   const machines = useProtocolTraits().hasLeader ? 'all slots' : seq;

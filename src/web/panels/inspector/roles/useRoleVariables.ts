@@ -4,7 +4,10 @@ import { getServerView } from '#engine/snapshot/serverView';
 import { useSessionPart } from '../../../hooks/useSession.ts';
 import { useProtocolTerms } from '../../../hooks/useVocabulary.ts';
 
-/** Returns a function that states the values of a role's variables just after the event. */
+/**
+ * Returns a function that describes, as text, the values of a role's variables just after the event
+ * `eventIndex`.
+ */
 export function useRoleVariables(
   { server, seq }: ServerSlot,
   eventIndex: number,

@@ -1,6 +1,9 @@
 import { type RefObject, useEffect, useRef } from 'react';
 
-/** Centres a list's marked lines in it whenever `key` changes. Scrolls nothing around the list. */
+/**
+ * Returns a ref for a scrollable list. Whenever `key` changes, the list scrolls to centre its
+ * `aria-current` lines. No ancestor of the list is scrolled.
+ */
 export function useScrollToCurrent<T extends HTMLElement>(key: string): RefObject<T | null> {
   const list = useRef<T>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key says when other lines are marked
