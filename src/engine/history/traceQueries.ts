@@ -8,33 +8,44 @@ import type { LibraryCall } from './libraryCalls.ts';
 import type { RunTrace, TracedMessage } from './runTrace.ts';
 import type { ClusterStanding, NetworkEvent, SlotEvent, StatusEvent } from './slotTrace.ts';
 
-/** A run up to a cursor. */
+/**
+ * A position in a run: the index of the event at the cursor, the state after that event, and the
+ * trace (the index of what has happened in the run).
+ */
 export interface Position {
   readonly trace: RunTrace;
   readonly eventIndex: number;
-  /** The snapshot at the cursor. */
+  /** The state of the run after the event `eventIndex`. */
   readonly snapshot: Snapshot;
 }
 
-/** A search that looks at no more slot events than this takes the same time in a run of any length. */
+/**
+ * The maximum number of slot events (proposals, decisions, faults and so on) that a search through
+ * a run's recent past examines. The limit keeps the cost of such a search independent of the run's
+ * length.
+ */
 export const MAX_SLOT_EVENTS = 200;
 
 const BY_EVENT = bisector(({ eventIndex }: { readonly eventIndex: number }) => eventIndex);
 const BY_SENDING = bisector(({ sentEventIndex }: TracedMessage) => sentEventIndex);
 
-/** How many of the events have happened by this event of the run. */
+/** Returns how many of the slot events happened at or before the run's event `eventIndex`. */
 export const countSlotEvents = (events: readonly SlotEvent[], eventIndex: number): number =>
   BY_EVENT.right(events, eventIndex);
 
-/** How many requests have been made by this event. */
+/** Returns how many requests were made at or before the event `eventIndex`. */
 export const countRequests = ({ requests }: RunTrace, eventIndex: number): number =>
   BY_EVENT.right(requests, eventIndex);
 
-/** How many of the messages have been sent by this event. */
+/** Returns how many of the messages were sent at or before the event `eventIndex`. */
 export const countSent = (messages: readonly TracedMessage[], eventIndex: number): number =>
   BY_SENDING.right(messages, eventIndex);
 
-/** The cause of the main harm at the cursor. Null if there is no harm, or its cause was not found. */
+/**
+ * Returns the lapse: the event that is blamed for the most important wrong outcome so far, such as
+ * two values being chosen. Returns null if there is no wrong outcome, or if its cause was not
+ * found.
+ */
 export function getLapse({ trace, snapshot }: Pick<Position, 'trace' | 'snapshot'>): Lapse | null {
   const step = getMainHarm(snapshot.violations)?.step;
   return trace.lapses.find(({ harm }) => harm.step === step) ?? null;
@@ -46,11 +57,18 @@ export const getStanding = (
 ): ClusterStanding =>
   (trace.slotEvents[countSlotEvents(trace.slotEvents, eventIndex) - 1] as SlotEvent).after;
 
-/** The latest slot events up to this event. */
+/**
+ * Returns the latest slot events (proposals, decisions, faults and so on) up to the event
+ * `eventIndex`, at most `MAX_SLOT_EVENTS` of them.
+ */
 export const listRecentSlotEvents = (trace: RunTrace, eventIndex: number): readonly SlotEvent[] =>
   listBetween(trace.slotEvents, 0, eventIndex, MAX_SLOT_EVENTS);
 
-/** @param limit of more items than this, only the latest are returned */
+/**
+ * Returns the items whose event index is between `first` and `last`, both inclusive. The list must
+ * be sorted by event index.
+ * @param limit if more items match, only this many of the latest are returned
+ */
 export function sliceBetween<T>(
   list: readonly T[],
   getEvent: (item: T) => number,
@@ -79,7 +97,10 @@ export const listSentBetween = (
 ): readonly TracedMessage[] =>
   sliceBetween(messages, ({ sentEventIndex }) => sentEventIndex, first, last, limit);
 
-/** The events of the user's and the script's actions, including those on single messages. */
+/**
+ * Returns the event indexes of the faults and repairs that the user or the script made between two
+ * events, both inclusive. This includes actions on a single message, such as dropping it.
+ */
 export const listActionsBetween = (
   { actions }: RunTrace,
   first: number,
@@ -90,7 +111,10 @@ export type FaultOrRepair = StatusEvent | NetworkEvent;
 
 const FAULT_KINDS: readonly string[] = ['crash', 'restart', 'pause', 'resume', 'network'];
 
-/** The faults and repairs of servers and of the network. */
+/**
+ * Returns the crashes, restarts, pauses, resumes and network changes between two events, both
+ * inclusive.
+ */
 export const listFaultsBetween = (
   trace: RunTrace,
   first: number,
@@ -100,7 +124,11 @@ export const listFaultsBetween = (
     .flatMap((at) => listBetween(trace.slotEvents, at, at))
     .filter((event): event is FaultOrRepair => FAULT_KINDS.includes(event.kind));
 
-/** Whether the user or the script did anything but a fault or a repair, such as dropping or holding one message. */
+/**
+ * Whether the user or the script acted on an individual message between two events, for example by
+ * dropping or holding it. Any action that is not a fault or repair of a server or the network
+ * counts.
+ */
 export const wasMessageTouched = (trace: RunTrace, first: number, last: number): boolean =>
   listActionsBetween(trace, first, last).some(
     (at) => listFaultsBetween(trace, at, at).length === 0,

@@ -5,21 +5,37 @@ import type { BranchTree } from './branchTree.ts';
 import type { CopiedLesson } from './copyLesson.ts';
 import type { LessonDraft } from './lessonDraft.ts';
 
-/** A state that Undo or Redo returns to, and what it thereby takes back or does again. */
+/**
+ * The fields that all undo and redo steps share: the cursor position to restore, and a description
+ * of what is undone or redone.
+ */
 interface Step {
   readonly eventIndex: number;
-  /** Empty for an action that an earlier release stored. */
+  /**
+   * Describes the action or edit that this step undoes or redoes. It is empty for an action that an
+   * earlier release stored.
+   */
   readonly description: PhraseOrString;
 }
 
-/** All branches, before or after an action. */
+/**
+ * An undo or redo step for an action on a run. It holds all branches as they were before the action
+ * (for Undo) or after it (for Redo).
+ */
 export interface ActionStep<Path = readonly SnapshotId[]> extends Step {
   readonly tree: BranchTree<Path>;
-  /** The event that Back to the latest led to; null outside a visit. */
+  /**
+   * If the user was temporarily viewing an earlier event, this is the index of the event that *Back
+   * to the latest* returns to. Otherwise it is null.
+   */
   readonly visitFrom: number | null;
 }
 
-/** The last of the actions that a what-if has made again, until the cursor has reached it. */
+/**
+ * When the user changes a past event, their later actions are replayed on the new branch, ahead of
+ * the cursor. This identifies the last of those replayed actions, and is kept until the cursor
+ * reaches it.
+ */
 export interface KeptAhead {
   readonly eventIndex: number;
   readonly id: SnapshotId | undefined;
@@ -30,21 +46,34 @@ export interface LiveAction extends ActionStep {
   readonly keptAhead: KeptAhead | null;
 }
 
-/** An action in a form that outlasts a reload. Its branches are replayed when Undo reaches it. */
+/**
+ * An undo or redo step for an action, in a portable form that survives a reload. Its branches are
+ * replayed only when Undo reaches the step.
+ */
 export interface CopiedAction extends ActionStep<RunPath> {
   readonly kind: 'copied';
-  /** If the action added a client, the number of clients in the state that the step returns to. */
+  /**
+   * The number of clients in the state that this step restores. It is set only if the action added
+   * a client.
+   */
   readonly clerks?: number | undefined;
 }
 
-/** The slides and questions before an edit. */
+/**
+ * An undo step for an edit of a lesson. It holds the lesson's slides and questions as they were
+ * before the edit.
+ */
 export interface EditStep extends Step {
   readonly kind: 'edit';
   readonly lesson: LessonDraft | null;
   readonly description: string;
 }
 
-/** The slides and questions after an edit that Undo has taken back. They are a copy, because Undo may go on to remove their events. */
+/**
+ * A redo step for an edit of a lesson. It holds the slides and questions as they were after the
+ * edit. They are stored as a portable copy, because further undoing may remove the events that they
+ * refer to.
+ */
 export interface UndoneEdit extends Step {
   readonly kind: 'undoneEdit';
   readonly lesson: CopiedLesson | null;
@@ -53,7 +82,10 @@ export interface UndoneEdit extends Step {
 
 export type UndoStep = LiveAction | CopiedAction | EditStep;
 
-/** Redo of something that leads to another run. */
+/**
+ * A redo step that reopens another run. It is used after Undo has left that run and returned to
+ * this one.
+ */
 export interface ReturnStep {
   readonly kind: 'return';
   reopen(): void;
@@ -63,18 +95,27 @@ export type RedoStep = LiveAction | CopiedAction | UndoneEdit | ReturnStep;
 
 export type Direction = 'undo' | 'redo';
 
-/** What the user has done in one run, in order: the latest step of each list comes last. */
+/** The undo and redo stacks of one run. The latest step of each stack is its last element. */
 export interface UndoHistory {
   readonly steps: { undo: readonly UndoStep[]; redo: readonly RedoStep[] };
-  /** Adds what the user has just done, which ends Redo. */
+  /** Pushes a step for what the user has just done, and clears the redo stack. */
   add(step: UndoStep): void;
-  /** Notes a change of the user's that is no step of its own. */
+  /**
+   * Reports that the user changed something that has no undo step of its own, by calling the
+   * history's `onChange`.
+   */
   noteChange(): void;
-  /** Removes the latest step of a direction. Its inverse becomes the latest of the other. */
+  /**
+   * Pops the latest step from the undo or redo stack. If `inverse` is given, it is pushed onto the
+   * other stack.
+   */
   turn(direction: Direction, inverse?: UndoStep | UndoneEdit): void;
 }
 
-/** @param onChange called when the user has done, undone or redone something */
+/**
+ * Creates an empty undo history for a run.
+ * @param onChange called when the user has done, undone or redone something
+ */
 export function createUndoHistory(onChange: () => void): UndoHistory {
   const steps: UndoHistory['steps'] = { undo: [], redo: [] };
   return {
@@ -95,7 +136,10 @@ export function createUndoHistory(onChange: () => void): UndoHistory {
   };
 }
 
-/** Whether the step is one that Undo or Redo makes by replaying the run with another number of clients. */
+/**
+ * Whether this undo or redo step is for adding a client. Such a step is performed by replaying the
+ * run with a different number of clients.
+ */
 export const addsClient = (
   step: UndoStep | RedoStep | undefined,
 ): step is CopiedAction & { clerks: number } =>

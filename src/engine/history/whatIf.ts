@@ -15,40 +15,75 @@ import { getPendingLessonCalls } from './lessonCalls.ts';
 import type { RunTrace, TracedMessage } from './runTrace.ts';
 import { findLastChange, getStep, hasBusyClient, hasMessageInFlight } from './visibleChanges.ts';
 
-/** What the user does differently, and where. */
+/**
+ * A change that the user makes to a run, possibly in its past: the position of the change, and the
+ * action to take there.
+ */
 export interface WhatIf {
-  /** The number of events that stay as they are. */
+  /** The position of the change, as the number of events before it, which stay as they are. */
   readonly eventIndex: number;
-  /** What happens next instead. Null takes back the user's action that came next. */
+  /** The event that now happens next. Null removes the user's action that originally came next. */
   readonly action: ClusterEvent | null;
-  /** A slide has shown the script's faults up to the cursor, so they happen again. */
+  /**
+   * Set if the change is made on a lesson's slide. The slide has already shown the script's faults
+   * up to the cursor, so they are replayed on the new branch too.
+   */
   readonly isOnSlide?: boolean;
 }
 
-/** What a what-if could not keep of the user's later actions. */
+/**
+ * The user's later actions that were not carried over to the new branch after a change in the past.
+ */
 export interface LeftBehind {
-  /** The actions that have no place in the new run, such as a drop of a message that is never sent. */
+  /**
+   * The actions that cannot happen on the new branch, such as dropping a message that is never sent
+   * there.
+   */
   readonly impossible: readonly Action[];
-  /** Those that were not tried, because they came after the cursor or belong to a later request. */
+  /**
+   * The actions that were not replayed, because they came after the cursor or belong to a later
+   * request.
+   */
   readonly later: readonly Action[];
 }
 
-/** One of the user's actions, and how to find its place in the new run. */
+/**
+ * One of the user's actions that is to be replayed on a new branch, with the data needed to find
+ * the matching moment there.
+ */
 interface KeptAction extends Action {
-  /** For an action on a message: how many messages like it came first. */
+  /**
+   * For an action on a message, the number of equivalent messages that were sent before that
+   * message. It distinguishes a message from its resends.
+   */
   readonly rank: number;
-  /** It met a message on its way, so it is made just before that arrives. Other actions keep their time. */
+  /**
+   * Whether the action affected a message in flight. Such an action is replayed just before that
+   * message would arrive. Other actions keep their original time.
+   */
   readonly interceptsMessage: boolean;
-  /** The keys of the events that preceded it at the same instant. */
+  /**
+   * The keys (see `getEventKey`) of the events that came before this action at the same virtual
+   * time.
+   */
   readonly preceding: readonly string[];
 }
 
-/** A message that has not turned up within this many events no longer occurs. */
+/**
+ * How many events are simulated while waiting for the message that a replayed action applies to. If
+ * it has not appeared by then, it is assumed not to occur on the new branch.
+ */
 const MAX_SEARCHED_EVENTS = 400;
-/** Bounds the replay up to an action that came after a long wait. */
+/**
+ * The maximum number of events that are simulated while replaying the user's actions on a new
+ * branch. It limits the work if an action came after a long wait.
+ */
 const MAX_REPLAYED_EVENTS = 5000;
 
-/** @param earliest the action's time, unless the run has got further */
+/**
+ * Creates the description of a change at `eventIndex`, giving the user's action a virtual time.
+ * @param earliest the time to use for the action, unless the run is already past it at that event
+ */
 export function createWhatIf(
   branch: Branch,
   action: UntimedEvent<ClusterCall> | null,
@@ -62,10 +97,11 @@ export function createWhatIf(
 }
 
 /**
- * Replaces the branch's events after `eventIndex`. The user's other actions in the same request are
- * made again, and the branch ends with the last of them.
- * @param lastEvent later actions are left behind
- * @throws ImpossibleEvent
+ * Applies a change in the past, replacing the branch's events after `eventIndex`. The user's other
+ * actions during the same request are replayed, and the branch ends with the last of them.
+ * @param lastEvent actions after this event are not replayed
+ * @returns the actions that were not carried over
+ * @throws ImpossibleEvent if the new action cannot happen at that point
  */
 export function applyWhatIf(
   branch: Branch,
@@ -75,7 +111,7 @@ export function applyWhatIf(
   branch.seek(eventIndex);
   const { wires, held, sent } = branch.snapshot.world;
   const firstId = Math.min(sent + 1, ...[...wires, ...held].map(({ id }) => id));
-  // An action that is taken back is neither kept nor left behind.
+  // An action that the user is removing is neither replayed nor reported as left behind.
   const users = listUserActions(branch, action ? eventIndex : eventIndex + 1);
   const keepsScript = action !== null && (isOnSlide || isExperiment(branch.run.scenario));
   const scripted = keepsScript ? listFaults(branch, eventIndex, lastEvent) : [];
@@ -94,7 +130,10 @@ export function applyWhatIf(
   return { impossible, later };
 }
 
-/** The user's actions after an event. What a lesson does by itself after they have left it is not among them. */
+/**
+ * Returns the user's actions after the event `after`. It leaves out the calls that a lesson makes
+ * by itself once the user has left its script.
+ */
 export function listUserActions(branch: Branch, after: number): readonly Action[] {
   const { departures, length, trace } = branch;
   const lessonCalls = branch.hasLeftLesson(length)
@@ -107,7 +146,10 @@ export function listUserActions(branch: Branch, after: number): readonly Action[
   });
 }
 
-/** The faults and repairs between two events, whether the user or the script made them. */
+/**
+ * Returns the faults and repairs after the event `after` and up to `lastEvent`, whether the user or
+ * the script made them.
+ */
 export function listFaults(
   { trace, eventAt }: Pick<Branch, 'trace' | 'eventAt'>,
   after: number,
@@ -129,7 +171,10 @@ const toAction = (
   message: 'wire' in event ? messages[event.wire - 1] : undefined,
 });
 
-/** The later requests with the faults that they met, and everything after `lastEvent`. */
+/**
+ * Returns the actions that are not replayed after a change at the event `fork`. These are the later
+ * requests, the faults during those requests, and every action after `lastEvent`.
+ */
 function selectLaterActions(
   branch: Branch,
   actions: readonly Action[],
@@ -145,7 +190,11 @@ function selectLaterActions(
   });
 }
 
-/** A busy client only queues a call. Until it has its answer, faults still concern the request before. */
+/**
+ * Returns the index of the event at which a client's call really starts. A busy client only queues
+ * a new call, so until its previous call is answered, any faults still belong to that previous
+ * request.
+ */
 function findRequestStart(branch: Branch, callIndex: number, caller: Address): number {
   const getOpenRequest = (eventIndex: number): number | undefined =>
     branch.snapshotAt(eventIndex)?.world.clerks.find(({ address }) => address === caller)?.state
@@ -172,7 +221,11 @@ function locateAction(
   return { ...action, preceding, rank: getRank(trace, message, firstId), interceptsMessage };
 }
 
-/** Whether a call races with the request that is open, or is the first thing to happen after the fork. */
+/**
+ * Whether a call belongs to the request that the user changed at the event `fork`, so that it is
+ * replayed too. It does if it races with a request in progress, or is the first thing to happen
+ * after the fork.
+ */
 function belongsToRequest(branch: Branch, callIndex: number, fork: number): boolean {
   const { world } = branch.snapshotAt(callIndex - 1) as Snapshot;
   const { node } = branch.eventAt(callIndex) as Extract<ClusterEvent, { type: 'call' }>;
@@ -186,7 +239,10 @@ function belongsToRequest(branch: Branch, callIndex: number, fork: number): bool
   return isRacing || previous <= fork;
 }
 
-/** Returns the actions that found no place. */
+/**
+ * Replays the user's actions on the new branch, simulating the run between them. The branch ends
+ * with the last action that was applied. Returns the actions that could not be applied.
+ */
 function replayActions(
   branch: Branch,
   actions: readonly KeptAction[],
@@ -221,7 +277,10 @@ function replayActions(
   return [...impossible, ...pending];
 }
 
-/** The action as an event of the new run; null if it is not due before `next`. */
+/**
+ * Returns the event that repeats one of the user's actions on the new branch, or null if the action
+ * is not due before the event `next`.
+ */
 function getDueEvent(
   { trace, snapshot: { world } }: Branch,
   { event, message, rank, preceding, interceptsMessage }: KeptAction,
@@ -256,7 +315,10 @@ function getDueEvent(
   return target ? { ...event, wire: target.id, at } : null;
 }
 
-/** The same in every run in which the message occurs, unlike its id. */
+/**
+ * Returns a key that identifies a message by its sender, receiver, kind, slots, ballot and request
+ * id. Unlike the message's id, the key is the same on every branch on which the message occurs.
+ */
 export function getMessageKey({
   from,
   to,
@@ -274,7 +336,10 @@ export function getMessageKey({
   ].join();
 }
 
-/** Tells a message from its resends. */
+/**
+ * Returns how many earlier messages, from the id `firstId` on, have the same key as this one. This
+ * distinguishes a message from its resends.
+ */
 function getRank({ messages }: RunTrace, message: TracedMessage, firstId: number): number {
   const key = getMessageKey(message);
   return messages.slice(firstId - 1, message.id - 1).filter((one) => getMessageKey(one) === key)

@@ -9,11 +9,11 @@ import type { Snapshot } from '../scenario/run.ts';
 /** A change of acceptors or leaders that takes effect at a slot. */
 export interface ConfigurationChange {
   readonly slot: number;
-  /** For example, "from here on S1, S2 and S4 vote, and S1 leads". */
+  /** A description of the change, such as "from here on S1, S2 and S4 vote, and S1 leads". */
   readonly description: string;
 }
 
-/** All changes known to any server, in log order. */
+/** Returns all membership changes that any server knows of, in log order. */
 export function getConfigurationChanges({ world }: Snapshot): readonly ConfigurationChange[] {
   const configurations = getConfigurations(world);
   return configurations.slice(1).map((next, i) => {
@@ -36,11 +36,17 @@ export const getLatestConfiguration = ({ world }: Snapshot): MembershipConfigura
 export interface ConfiguredChoice {
   readonly choice: BallotVotes;
   readonly configuration: MembershipConfiguration;
-  /** The log gives the slot to another configuration, which only a bug brings about. */
+  /**
+   * Whether the value was chosen by a different configuration than the one that the log assigns to
+   * this slot. Only a bug can cause that.
+   */
   readonly isForeign: boolean;
 }
 
-/** The choices of a slot. Empty if the protocol has no reconfiguration. */
+/**
+ * Returns the values chosen in a slot, each with the configuration whose acceptors chose it. The
+ * list is empty if the protocol has no reconfiguration.
+ */
 export function listConfiguredChoices(
   { world, facts }: Snapshot,
   slot: number,
@@ -56,10 +62,17 @@ export function listConfiguredChoices(
   });
 }
 
-/** Only slots that were in flight during a change can have two sets of acceptors, and so many are searched. */
+/**
+ * The number of slots after each membership change that are searched for a value chosen by the
+ * wrong configuration. Only slots that were in flight during the change can have two sets of
+ * acceptors.
+ */
 const SLOTS_IN_FLIGHT = 10;
 
-/** Whether the acceptors of one configuration have chosen a value in a slot of another. */
+/**
+ * Whether the acceptors of one configuration have chosen a value in a slot that belongs to another
+ * configuration.
+ */
 export const hasSlotWithTwoSets = (snapshot: Snapshot): boolean =>
   getConfigurationChanges(snapshot)
     .flatMap(({ slot }) => range(slot, slot + SLOTS_IN_FLIGHT))

@@ -12,7 +12,10 @@ interface CurrentAcceptors {
   readonly majority: number;
 }
 
-/** The configuration of the first slot in which nothing is chosen yet. Undefined if membership never changes. */
+/**
+ * Returns the membership configuration of the first slot in which nothing is chosen yet. Returns
+ * undefined if the protocol has no reconfiguration.
+ */
 export function getCurrentConfiguration({
   world,
   facts,
@@ -33,13 +36,19 @@ export function getCurrentAcceptors(snapshot: Snapshot): CurrentAcceptors {
   return { acceptors, majority: majoritySize(acceptors.length) };
 }
 
-/** A server is cut off if the acceptors that it reaches are no majority. */
+/**
+ * Whether a server is cut off, which means that the acceptors it can reach do not form a majority.
+ * @param reaches whether the server can reach the given acceptor
+ */
 export function isCutOff(snapshot: Snapshot, reaches: (acceptor: Address) => boolean): boolean {
   const { acceptors, majority } = getCurrentAcceptors(snapshot);
   return acceptors.filter(reaches).length < majority;
 }
 
-/** The servers that a partition cuts off, even if all servers on their side are up. */
+/**
+ * Returns the servers on the sides of a partition that have no majority of acceptors, even when all
+ * their servers are up.
+ */
 export function getCutOffByPartition(snapshot: Snapshot): readonly Address[] {
   const groups = getPartitionGroups(snapshot.world) ?? [];
   return groups.filter((group) => isCutOff(snapshot, (one) => group.includes(one))).flat();

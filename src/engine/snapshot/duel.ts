@@ -18,15 +18,20 @@ export interface Duel {
   readonly retryMs: number;
 }
 
-/** The retry timeout, if it is neither random nor doubled. */
+/**
+ * Returns the proposers' retry timeout in milliseconds if it is fixed. Returns null if it is random
+ * or doubles after each retry.
+ */
 export function getFixedRetryMs({ protocol, world }: Snapshot): number | null {
   const { retry, retryMax, retryCap } = getTimeouts(protocol, world.timerMs);
   return retry !== undefined && retryMax === retry && retryCap === retry ? retry : null;
 }
 
 /**
- * The proposers that compete for an open slot with one fixed timeout, which would be long enough for
- * any of them alone if no server were slow. Only a simulation can tell whether they go on for ever.
+ * Detects dueling proposers: several servers that compete for a slot with no chosen value, all with
+ * the same fixed retry timeout. That timeout must be long enough for a lone proposer if no server
+ * is slow. Returns null if there is no duel. Only a simulation can show whether a duel lasts
+ * forever.
  */
 export function findDuel(snapshot: Snapshot): Duel | null {
   const { world, facts } = snapshot;
@@ -41,10 +46,16 @@ export function findDuel(snapshot: Snapshot): Duel | null {
     : null;
 }
 
-/** Two proposers that can finish do so within fewer retries than this. */
+/**
+ * The number of retries after which a duel between proposers is considered a livelock. Two
+ * proposers that can finish do so in fewer retries.
+ */
 const MIN_FUTILE_RETRIES = 3;
 
-/** Whether a duel has shown its pattern, on a network in which nothing is left to chance. */
+/**
+ * Whether dueling proposers have retried often enough to count as a livelock. This requires a
+ * network with a fixed delay and no loss, in which chance cannot end the duel.
+ */
 export function isSteadyDuel(snapshot: Snapshot, retries: number): boolean {
   const { delay, loss, replyLoss } = snapshot.world.weather;
   const isEven = delay[0] === delay[1] && loss + replyLoss === 0;
@@ -65,11 +76,17 @@ export function listTooSlowServers({ world }: Snapshot, { retryMs }: Duel): read
     .map(({ address }) => address);
 }
 
-/** The duel that was under way if this change of state has taken away its fixed timeout. */
+/**
+ * Returns the duel between proposers that was in progress in `before`, if the retry timeout is no
+ * longer fixed in `after`. Otherwise returns null.
+ */
 export const findInterruptedDuel = (before: Snapshot, after: Snapshot): Duel | null =>
   getFixedRetryMs(after) === null ? findDuel(before) : null;
 
-/** Keeps the first timeout, and gives it the usual random spread and doubling. */
+/**
+ * Returns the one-click fix for dueling proposers, which switches on random backoff. It keeps the
+ * current retry timeout as the first one, and adds the usual random spread and doubling.
+ */
 export function createBackoffRemedy({ protocol }: Snapshot, { retryMs: retry }: Duel): Remedy {
   const { retryMax = retry, retryCap = retry } = getTimeouts(protocol, { retry });
   return {

@@ -7,8 +7,9 @@ import { getSlotFacts } from '../safety/recordFacts.ts';
 import type { Snapshot } from '../scenario/run.ts';
 
 /**
- * The server to watch for a slot: the last that began to propose in it, or else the leader, or else
- * the highest candidate. Replies and retries do not change it. Crashed servers are passed over.
+ * Returns the proposer that the views follow for a slot. That is the last server that began to
+ * propose in the slot, or else the leader, or else the candidate with the highest ballot. Replies
+ * and retries do not change the result, and crashed servers are skipped.
  */
 export function getFollowedProposer({ world, facts }: Snapshot, slot: number): Address {
   const running = world.nodes.flatMap(({ address, state }) => (state ? [address] : []));

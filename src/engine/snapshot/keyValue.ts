@@ -15,12 +15,18 @@ import type { Snapshot } from '../scenario/run.ts';
 /** One replica, as shown in the Key/value panel. */
 export interface ReplicaView {
   readonly server: Address;
-  /** The highest slot applied in order; less than the first slot if there is none. */
+  /**
+   * The highest slot that the replica has applied in order. It is less than the first slot if
+   * nothing has been applied.
+   */
   readonly applied: number;
-  /** The next slot to apply, if it is undecided and blocks a request or a later slot. */
+  /**
+   * The next slot that the replica must apply, if that slot is undecided and blocks a request or a
+   * later slot. Otherwise it is null.
+   */
   readonly waitsFor: { readonly seq: number; readonly hole: boolean } | null;
   readonly entries: readonly (readonly [key: string, value: string])[];
-  /** Requests not yet answered. */
+  /** The client requests that this replica has not answered yet, formatted for display. */
   readonly pending: readonly string[];
 }
 

@@ -1,7 +1,10 @@
 import { type ClerkCall, precedes } from '#protocols/api/clerkCalls';
 import type { Snapshot } from '../scenario/run.ts';
 
-/** The latest call, and each other client's last call if that was still open when it began. */
+/**
+ * Returns the latest client call in the run, together with each other client's last call if that
+ * call was still outstanding when the latest one began.
+ */
 export function listLatestCalls({ world, facts: { calls } }: Snapshot): readonly ClerkCall[] {
   const latest = calls.at(-1);
   if (!latest) return [];

@@ -4,7 +4,10 @@ import type { Address } from '#simulator/address';
 import type { Snapshot } from '../scenario/run.ts';
 import { getServerContext } from './serverView.ts';
 
-/** @throws TypeError if the protocol has no leader */
+/**
+ * Returns the part of the protocol's presenter that builds the views of a leader.
+ * @throws TypeError if the protocol has no leader
+ */
 function getLeaderPresenter({ protocol }: Snapshot) {
   const { leader } = getPresenter(protocol);
   if (!leader) throw new TypeError(`The protocol ${protocol} has no leader.`);

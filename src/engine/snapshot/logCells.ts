@@ -50,8 +50,8 @@ function unseenBy(
 }
 
 /**
- * For example, "S2, instance 3, accepted 1.S1: x" or "S2, slot 3, decided: x", followed by any
- * other markers.
+ * Returns the text that describes one cell of the log, such as "S2, instance 3, accepted 1.S1: x"
+ * or "S2, slot 3, decided: x". Further details such as "hole" or "server down" are appended.
  */
 export function formatLogCellLabel(cell: LogCellState, labels: ProtocolLabels): string {
   const { server, seq, state, ballot, value, unseen, hole, down } = cell;

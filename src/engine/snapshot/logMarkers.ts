@@ -23,7 +23,11 @@ export function getLogMarkers(
   return getPresenter(protocol).log.getMarkers(labels);
 }
 
-/** For a crashed server, reads its disk. */
+/**
+ * Returns how far a server has got in the log: the first slot it keeps, the last slot it has heard
+ * of, the last slot it has applied, and its Done. For a crashed server, these are read from its
+ * disk.
+ */
 export function getLogProgress({ world, protocol }: Snapshot, server: Address): LogProgress {
   const { first } = getProtocolLabels(protocol);
   const node = findServer(world, server);
@@ -40,7 +44,7 @@ export function getLogProgress({ world, protocol }: Snapshot, server: Address): 
   };
 }
 
-/** Whether a server runs, and has decided the slot after the last one that it has applied. */
+/** Whether a server is running and has decided the next slot that it has to apply. */
 export function canApplySlot({ world }: Snapshot, server: Address): boolean {
   const { state = null, status } = findServer(world, server) ?? {};
   const applied = state && status === 'up' ? getLastExecutedSlot(state) : null;
@@ -69,7 +73,10 @@ export function getProposalWindow(
   return serverData && windowIn(serverData);
 }
 
-/** "S2, Min 0", "S2, last non-empty none". */
+/**
+ * Returns the text that describes a position marker in a server's log, such as "S2, Min 0" or "S2,
+ * last non-empty none".
+ */
 export function formatLogMarkerLabel(
   server: string,
   { name }: LogMarker,
@@ -78,12 +85,18 @@ export function formatLogMarkerLabel(
   return `${server}, ${name} ${value ?? 'none'}`;
 }
 
-/** The first slot that the server which has garbage-collected most still keeps. */
+/**
+ * Returns the highest Min of any server, which is the first slot kept by the server that has
+ * garbage-collected the most.
+ */
 export const getHighestMin = (snapshot: Snapshot): number =>
   Math.max(
     ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),
   );
 
-/** Whether the user or a script has called Done. In a run with clients, the servers call it themselves. */
+/**
+ * Whether the user or a script has called Done. It is always false in a run with clients, because
+ * there the servers call Done themselves.
+ */
 export const hasCalledDone = ({ world, facts }: Snapshot): boolean =>
   world.clerks.length === 0 && facts.done.some((seq) => seq >= 0);

@@ -9,29 +9,49 @@ import { getLogProgress } from './logMarkers.ts';
 import { canCall, getCutOffServers } from './obstacles.ts';
 import { getServerContext } from './serverView.ts';
 
-/** How garbage collection stands. With a leader, Min is the first slot kept, and Done the last slot applied. */
+/**
+ * The state of garbage collection as one server sees it. In a protocol with a leader, Min means the
+ * first slot kept, and Done means the last slot applied.
+ */
 export interface MinStanding {
-  /** Each server has its own Min. This one was asked for, or else is the best informed of those that run. */
+  /**
+   * The server whose view this is, since each server has its own Min. It is the server that the
+   * caller asked for, or else the best informed running server.
+   */
   readonly observer: Address;
   readonly isObserverCutOff: boolean;
   readonly min: number;
-  /** The lowest Done that the observer has heard; one below the first slot if a server has reported none. */
+  /**
+   * The lowest Done that the observing server has heard from any server. It is one below the first
+   * slot if some server has not reported a Done yet.
+   */
   readonly lowestHeard: number;
-  /** The servers whose Done has to rise, in the observer's view, before its Min can. Empty if all are level. */
+  /**
+   * The servers that must report a higher Done before the observing server's Min can advance. It is
+   * empty if all servers have reported the same progress.
+   */
   readonly holders: readonly MinHolder[];
 }
 
 export interface MinHolder {
   readonly server: Address;
-  /** It is down or out of reach, it is not done with the slot yet, or it is and the news has not arrived. */
+  /**
+   * Why this server keeps Min from advancing: it is down or unreachable (`fault`), it is not done
+   * with the slot yet (`behind`), or it is done but that news has not arrived (`unheard`).
+   */
   readonly cause: 'fault' | 'behind' | 'unheard';
-  /** Its last Done that has reached the observer, or null if none has. */
+  /**
+   * The latest Done of this server that has reached the server that computes Min, or null if none
+   * has.
+   */
   readonly heard: number | null;
 }
 
 /**
- * Null if no running server hears of the others' progress, as during an election.
- * @param candidates the first of these that has a view is the observer, instead of the best informed server
+ * Returns the state of garbage collection as one running server sees it. Returns null if no running
+ * server hears of the others' progress, as during an election.
+ * @param candidates the preferred observers. The first one that hears of the others' progress is
+ *   used; by default it is the best informed server.
  */
 export function findMinStanding(
   snapshot: Snapshot,
@@ -78,20 +98,26 @@ export function findMinStanding(
   };
 }
 
-/** The servers that hold Min back for one of these causes. */
+/** Returns the servers that keep Min from advancing for one of the given causes. */
 export const listHolders = (
   standing: MinStanding | null,
   ...causes: readonly MinHolder['cause'][]
 ): readonly Address[] =>
   standing?.holders.flatMap(({ server, cause }) => (causes.includes(cause) ? server : [])) ?? [];
 
-/** A Done that a message carries: its sender's own, or the lowest that its sender knows of all servers. */
+/**
+ * A Done value that is piggybacked on a message. It is the sender's own Done or, if `isRelayed`,
+ * the lowest Done that the sender knows among all servers.
+ */
 export interface CarriedDone {
   readonly done: number;
   readonly isRelayed: boolean;
 }
 
-/** The Done in this message that let its receiver move to this Min. Null if it carries none. */
+/**
+ * Returns the Done value in a message that let its receiver advance to `min`, or null if the
+ * message carries none.
+ */
 export function findCarriedDone(message: ClusterMessage, min: number): CarriedDone | null {
   const relayed = 'allDone' in message ? message.allDone : undefined;
   if (relayed !== undefined && relayed >= min - 1) return { done: relayed, isRelayed: true };

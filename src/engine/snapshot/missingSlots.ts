@@ -10,10 +10,16 @@ import type { Snapshot } from '../scenario/run.ts';
 import { listServers } from './connectedServers.ts';
 import { getHighestSlot } from './logCells.ts';
 
-/** A proposal far beyond the log's end leaves more slots than are worth searching. */
+/**
+ * The maximum number of slots that are searched for decisions that a server is missing. A proposal
+ * far beyond the end of the log would otherwise leave a huge range to scan.
+ */
 const MAX_SEARCHED_SLOTS = 5000;
 
-/** Whether the slot has been decided, but not by this server. What it has forgotten is not missing. */
+/**
+ * Whether some server has decided the slot, but this server has not. A slot that this server has
+ * already forgotten does not count as missing.
+ */
 export function isMissing({ world, facts }: Snapshot, server: Address, slot: number): boolean {
   const data = getServerDataAt(world, server);
   const isKnownHere =
@@ -27,7 +33,11 @@ export function listMissingSlots(snapshot: Snapshot, server: Address): readonly 
   return range(first, end).filter((slot) => isMissing(snapshot, server, slot));
 }
 
-/** The first slot of a server that has lost its disk, if it lacks that slot and all the others have forgotten it. */
+/**
+ * Returns a slot that a server can no longer learn, as happens after it loses its disk. That is the
+ * first slot it keeps, if it lacks that decision and all other servers have forgotten the slot.
+ * Otherwise returns null.
+ */
 export function findLostSlot(snapshot: Snapshot, server: Address): number | null {
   const slot = getFirstKept(snapshot, server);
   const others = listServers(snapshot).filter((one) => one !== server);

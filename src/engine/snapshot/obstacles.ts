@@ -12,22 +12,40 @@ import { getPartitionGroups } from './partitionGroups.ts';
 import { createRestartRemedy, HEAL_REMEDY, type Remedy } from './remedies.ts';
 import { getServerRoles } from './serverRoles.ts';
 
-/** A present condition that stands in the way of progress. */
+/**
+ * A current condition that blocks progress, such as a missing majority, with the text that
+ * describes it and a one-click fix.
+ */
 export interface Obstacle {
   readonly text: string;
-  /** The user has chosen to wait, so this is a reminder and not the headline. */
+  /**
+   * Set if the user caused the wait on purpose, by holding messages. The obstacle is then shown as
+   * a reminder rather than as the main message.
+   */
   readonly isReminder?: boolean;
-  /** Whether nothing more can be chosen, whoever asks. An outcome then begins with the same sentence. */
+  /**
+   * Whether the obstacle keeps any further value from being chosen, at any server. The caption that
+   * reports the run's outcome then begins with the same sentence.
+   */
   readonly stopsCluster?: boolean;
-  /** Null if no single action ends the condition. */
+  /** The one-click fix for the obstacle, or null if no single action removes it. */
   readonly remedy: Remedy | null;
-  /** A setting cannot change within a run, so this one is offered for a new run. */
+  /**
+   * A different retry policy that would remove the obstacle. It is offered for a new run, because
+   * that setting cannot change within a run.
+   */
   readonly otherPolicy?: 'backoff';
-  /** A second remedy, if the waiting client calls only some servers and the others would answer. */
+  /**
+   * A second one-click fix, which sends the waiting client to other servers. It is offered if the
+   * client calls only some servers and the others would answer.
+   */
   readonly redirect?: Remedy;
 }
 
-/** A crash or network fault that keeps the cluster, a proposer or a client from making progress; null if there is none. */
+/**
+ * Returns a sentence about the crash or network fault that keeps the cluster, a proposer or a
+ * client from making progress. Returns null if there is none.
+ */
 export function describeProgressObstacle(snapshot: Snapshot): string | null {
   const { nodes, clerks } = snapshot.world;
   const proposers = nodes.filter(({ state }) => state && isProposing(state)).map(getAddress);
@@ -38,7 +56,10 @@ export function describeProgressObstacle(snapshot: Snapshot): string | null {
   return obstacle?.text ?? null;
 }
 
-/** What keeps anything more from being chosen, whoever asks. */
+/**
+ * Returns the fault that keeps any further value from being chosen at any server, such as a missing
+ * majority. Its text is a full sentence. Returns null if there is none.
+ */
 export function findClusterObstacle(snapshot: Snapshot): Obstacle | null {
   const obstacle = findObstacleClause(snapshot);
   return (
@@ -50,7 +71,10 @@ export function findClusterObstacle(snapshot: Snapshot): Obstacle | null {
   );
 }
 
-/** The same, as a clause of a longer caption. */
+/**
+ * Returns the fault that keeps any further value from being chosen, or null. Unlike in
+ * `findClusterObstacle`, its text is a clause that can be used inside a longer caption.
+ */
 export function findObstacleClause(snapshot: Snapshot): Obstacle | null {
   return (
     findMissingMajority(snapshot) ??
@@ -60,7 +84,9 @@ export function findObstacleClause(snapshot: Snapshot): Obstacle | null {
   );
 }
 
-/** Whether too many servers are down or apart for anything to be chosen. */
+/**
+ * Whether no majority is available, because too many servers are down or cut off from each other.
+ */
 export const hasNoMajority = (snapshot: Snapshot): boolean =>
   (findMissingMajority(snapshot) ?? findSplitNetwork(snapshot)) !== null;
 
@@ -71,7 +97,7 @@ export const isUp = (world: ClusterWorld, node: Address): boolean =>
 
 export const isOrAre = (count: number): string => (count === 1 ? 'is' : 'are');
 
-/** Whether a request gets there and its reply gets back. */
+/** Whether a request from `from` would reach `to`, and its reply would get back. */
 export function canCall(world: ClusterWorld, from: Address, to: Address): boolean {
   if (from === to) return true;
   const { cuts } = world;
@@ -83,7 +109,10 @@ export function canCall(world: ClusterWorld, from: Address, to: Address): boolea
   );
 }
 
-/** @param servers none of them is up */
+/**
+ * Returns "down", "suspended" or "down or suspended", to describe servers that are not running.
+ * @param servers the servers to describe, none of which is up
+ */
 function nameOutage(world: ClusterWorld, servers: readonly Address[]): string {
   const words = servers.map((one) =>
     getNode(world, one).status === 'paused' ? 'suspended' : 'down',
@@ -115,11 +144,18 @@ const listHolders = (snapshot: Snapshot, role: ServerRole): readonly Address[] =
     .map(getAddress)
     .filter((server) => getServerRoles(snapshot, server).includes(role));
 
-/** The servers that may lead the next slot. A spare server gets its leader role only when it is first asked. */
+/**
+ * Returns the servers that may lead the next slot. The current configuration is used if there is
+ * one, because a spare server gets its leader role only when it is first asked to lead.
+ */
 const listPossibleLeaders = (snapshot: Snapshot): readonly Address[] =>
   getCurrentConfiguration(snapshot)?.leaders ?? listHolders(snapshot, 'leader');
 
-/** @param subject names all the holders of a role */
+/**
+ * Returns an obstacle if none of the servers that have some role is up, and otherwise null.
+ * @param holders the servers that have the role
+ * @param subject the phrase that names them in the text, such as "every replica"
+ */
 function findOutage(
   { world }: Snapshot,
   holders: readonly Address[],
@@ -130,7 +166,7 @@ function findOutage(
   return { text, remedy: createRestartRemedy(world, holders) };
 }
 
-/** Those of the servers that are up but cannot reach a majority. */
+/** Returns those of the given servers that are up but cannot reach a majority. */
 export function getCutOffServers(
   snapshot: Snapshot,
   servers: readonly Address[],
@@ -165,7 +201,10 @@ function describeSplit(snapshot: Snapshot): string {
   return `no server can reach a majority: ${faults.join(', and ')}`;
 }
 
-/** Names those of the proposers that cannot reach a majority. */
+/**
+ * Returns an obstacle whose text names the given proposers that cannot reach a majority, or null if
+ * none is cut off.
+ */
 export function findCutOff(snapshot: Snapshot, proposers: readonly Address[]): Obstacle | null {
   const cutOff = getCutOffServers(snapshot, proposers);
   if (cutOff.length === 0) return null;
@@ -209,7 +248,10 @@ export function describeDownServers(world: ClusterWorld): string | null {
   );
 }
 
-/** A clause on what healing would undo between running nodes; null if there is nothing. */
+/**
+ * Returns a clause about the network faults between running nodes, such as "the network is
+ * partitioned". Returns null if there are none.
+ */
 export function describeNetworkFault(world: ClusterWorld): string | null {
   const cuts = world.cuts.filter(({ from, to }) => isUp(world, from) && isUp(world, to));
   const deaf = world.nodes.filter((node) => node.deaf && node.status === 'up').map(getAddress);

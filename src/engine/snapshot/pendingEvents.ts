@@ -7,11 +7,17 @@ import { isUp } from './obstacles.ts';
 
 export interface MessageInFlight extends Envelope<ClusterMessage> {
   readonly isHeld: boolean;
-  /** It is routine, or its receiver is not running. */
+  /**
+   * Whether the message is of little interest, because it is routine (such as a heartbeat) or its
+   * receiver is not running.
+   */
   readonly isMinor: boolean;
 }
 
-/** In order of arrival, with held messages after the others, and the minor ones last. */
+/**
+ * Returns the messages that are in flight or held, in order of arrival. Held messages come after
+ * those in flight, and routine or undeliverable messages come last.
+ */
 export function listMessagesInFlight(world: ClusterWorld): readonly MessageInFlight[] {
   const messages = [...world.wires, ...world.held].map((envelope) => {
     const { message, from, to } = envelope;
@@ -26,7 +32,10 @@ export function listMessagesInFlight(world: ClusterWorld): readonly MessageInFli
   return sort(messages, ({ isMinor }) => isMinor);
 }
 
-/** A suspended server's timers wait until it is resumed. */
+/**
+ * Returns the timer that will fire next. Timers of a suspended server are skipped, because they
+ * wait until it is resumed.
+ */
 export const findNextTimer = (world: ClusterWorld): PendingTimer | undefined =>
   world.timers.find(({ node }) => isUp(world, node));
 
@@ -36,7 +45,7 @@ const TIMER_LABELS: Readonly<Record<string, string>> = {
   grant: 'lease expiry',
 };
 
-/** For example, "poll timer" or "retry timer for instance 3". */
+/** Returns the display name of a timer, such as "poll timer" or "retry timer for instance 3". */
 export function formatTimer(name: string): string {
   const [kind = '', instance] = name.split(' ');
   return `${TIMER_LABELS[kind] ?? kind} timer${instance ? ` for instance ${instance}` : ''}`;

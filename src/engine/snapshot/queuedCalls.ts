@@ -18,7 +18,10 @@ export const countQueuedWrites = ({ clerks }: ClusterWorld): number =>
     return queue ? sum(keysFrom(queue, 0), (id) => Number(getAt(queue, id)?.op !== 'get')) : 0;
   });
 
-/** The first calls of a client's queue, such as "a=x", in the order in which it will send them. */
+/**
+ * Formats the first `maxCount` calls in a client's queue, such as "a=x", in the order in which the
+ * client will send them.
+ */
 export function formatQueuedCalls(clerk: Clerk, maxCount: number): readonly string[] {
   if (!clerk.state) return [];
   const { queue, calls } = clerk.state.context;

@@ -3,10 +3,13 @@ import { type Address, formatAddress } from '#simulator/address';
 import type { UntimedEvent } from '#simulator/events';
 import { getNode } from '#simulator/world';
 
-/** What the user can do about an obstacle with one click. */
+/**
+ * A one-click fix that the user is offered when something blocks progress, such as *Heal the
+ * network*.
+ */
 export interface Remedy {
   readonly label: string;
-  /** Reports it afterwards. */
+  /** The sentence that reports the fix after it has been applied, such as "Healed the network.". */
   readonly description: string;
   readonly events: readonly UntimedEvent<ClusterCall>[];
 }
@@ -17,7 +20,10 @@ export const HEAL_REMEDY: Remedy = {
   events: [{ type: 'heal' }],
 };
 
-/** Brings back the first of these servers that is not up; null if all are. */
+/**
+ * Returns a one-click fix that restarts or resumes the first of these servers that is not up.
+ * Returns null if all are up.
+ */
 export function createRestartRemedy(
   world: ClusterWorld,
   servers: readonly Address[],

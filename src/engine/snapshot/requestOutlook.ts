@@ -13,33 +13,66 @@ import { getHighestSlot } from './logCells.ts';
 import { findClusterObstacle } from './obstacles.ts';
 import type { Remedy } from './remedies.ts';
 
-/** A client's call without a reply, or a slot that is proposed in but decided nowhere. */
+/**
+ * A request that has not finished: a client's call without a reply, or a slot that has a proposal
+ * but is not decided at any server.
+ */
 export type WaitingRequest =
   { readonly client: Address; readonly id: number } | { readonly slot: number };
 
-/** What becomes of a request if the user does nothing more. */
+/**
+ * A prediction of what happens to an unfinished request if the user does nothing more. It is made
+ * by simulating the run ahead.
+ */
 export interface RequestOutlook {
-  /** Null if it still waits at the end of the look-ahead. */
+  /**
+   * The virtual time at which the request finishes, or null if it is still unfinished when the
+   * simulation ahead ends.
+   */
   readonly finishesAt: Micros | null;
-  /** The servers that lead at some time in the second half of the look-ahead. */
+  /**
+   * The servers that lead at some point in the second half of the simulated period. It is empty if
+   * the request finishes.
+   */
   readonly leaders: readonly Address[];
-  /** The servers that campaign with a new ballot in that time. */
+  /**
+   * The servers that start an election with a new ballot in the second half of the simulated
+   * period.
+   */
   readonly candidates: readonly Address[];
 }
 
-/** Time for a client to try nine servers, and for several elections. */
+/**
+ * The minimum virtual time that is simulated to predict whether a request finishes, in
+ * milliseconds. It is enough for a client to try nine servers, and for several elections.
+ */
 const LOOK_AHEAD_MS = 4000;
-/** The same on a slow network, in message delays. */
+/**
+ * The minimum period that is simulated to predict whether a request finishes, as a multiple of the
+ * longest message delay. It matters on a slow network.
+ */
 const LOOK_AHEAD_DELAYS = 40;
-/** The same with slow timers, in periods of the slowest. */
+/**
+ * The minimum period that is simulated to predict whether a request finishes, as a multiple of the
+ * longest timeout. It matters when timeouts are long.
+ */
 const LOOK_AHEAD_TIMEOUTS = 5;
-/** Keeps a large cluster from holding up a frame. */
+/**
+ * The maximum number of events that are simulated to predict whether a request finishes. It keeps
+ * the prediction for a large cluster from delaying a frame.
+ */
 const MAX_EVENTS = 3000;
-/** Without a majority, only what is chosen already can still be answered. */
+/**
+ * The lower limit on simulated events that applies while nothing can be chosen, as when there is no
+ * majority. Only requests that are already chosen can still be answered then.
+ */
 const MAX_EVENTS_WITHOUT_MAJORITY = 400;
 const MAX_SLOTS_BACK = 50;
 
-/** The call that has waited longest or, without one, the newest open proposal. */
+/**
+ * Returns the unanswered client call that has waited longest. If there is none, it returns the
+ * highest undecided slot in which a user's value is being proposed, or null.
+ */
 export function findWaitingRequest(snapshot: Snapshot): WaitingRequest | null {
   const call = snapshot.facts.calls.find(({ returnedAt }) => returnedAt === null);
   return call ? { client: call.clerk, id: call.id } : findOpenProposal(snapshot);
@@ -58,7 +91,11 @@ function findOpenProposal(snapshot: Snapshot): WaitingRequest | null {
   return null;
 }
 
-/** A server can go on proposing for a client that already has its answer. */
+/**
+ * Whether a value was proposed directly by the user or a script, rather than being a no-op or a
+ * client's operation. Operations are excluded because a server can keep proposing one after its
+ * client already has the answer.
+ */
 const isUsersValue = (value: Value): boolean => value !== NO_OP && !decodeOperation(value);
 
 export const getProposers = ({ nodes }: ClusterWorld, slot: number): readonly Address[] =>
@@ -76,7 +113,11 @@ function isWaiting({ world, facts }: Snapshot, request: WaitingRequest): boolean
   return client?.state?.context.operation?.id === request.id;
 }
 
-/** Simulates the run without its script and without recording it, after the given events. */
+/**
+ * Predicts whether a request finishes, by simulating the run from the snapshot `from`. The script
+ * is not played, and nothing is recorded.
+ * @param events actions to apply first, to test whether a fix would help
+ */
 export function lookAhead(
   run: Run,
   from: Snapshot,

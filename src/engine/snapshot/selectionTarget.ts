@@ -7,9 +7,9 @@ export type SelectionTarget =
   | { readonly kind: 'cell'; readonly server: Address; readonly seq: number }
   | { readonly kind: 'instance'; readonly seq: number }
   | { readonly kind: 'call'; readonly clerk: Address; readonly id: number }
-  /** The proof of a violation, by property id. */
+  /** The evidence for a violation of the safety property with this id. */
   | { readonly kind: 'property'; readonly id: string }
-  /** An event of the current branch. */
+  /** An event of the current branch. `depth` is its event index. */
   | { readonly kind: 'event'; readonly depth: number };
 
 export function isSameTarget(a: SelectionTarget | null, b: SelectionTarget | null): boolean {

@@ -6,7 +6,8 @@ import type { Snapshot } from '../scenario/run.ts';
 import { getServerData } from './logCells.ts';
 
 /**
- * All roles, unless the protocol separates them. For a crashed server they are read from its disk.
+ * Returns the roles that a server has, which is all of them unless the protocol assigns roles to
+ * separate servers. For a crashed server, they are read from its disk.
  */
 export function getServerRoles(snapshot: Snapshot, server: Address): readonly ServerRole[] {
   const data = getServerData(snapshot, server);

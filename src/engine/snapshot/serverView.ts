@@ -14,7 +14,7 @@ import { getSlotFacts } from '../safety/recordFacts.ts';
 import type { Snapshot } from '../scenario/run.ts';
 import { getServerRoles } from './serverRoles.ts';
 
-/** The server data available to a presenter. */
+/** Returns the data about one server that a protocol's presenter needs to build its view models. */
 export function getServerContext(
   { world, facts }: Snapshot,
   address: Address,

@@ -12,15 +12,18 @@ import type { Snapshot } from '../scenario/run.ts';
 import { getServerData } from './logCells.ts';
 import { getMessageTitle } from './messageTitles.ts';
 
-/** The instance in which the value is chosen. */
+/** The Paxos instance that is used in a run that chooses only a single value. */
 export const ONLY_SLOT = 0;
 
-/** The value that each server wants, in the order of the servers. */
+/** The value that each server proposes as its own, in the order of the servers' addresses. */
 const OWN_VALUES = ['apple', 'banana', 'cherry', 'date', 'fig'];
 
 const UNTOUCHED: SlotState = { promised: null, vote: null, decided: null };
 
-/** For a crashed server, this is what its disk holds. */
+/**
+ * Returns a server's promise, vote and decision in the run's only instance. For a crashed server,
+ * they are read from its disk.
+ */
 export const getAcceptorState = (snapshot: Snapshot, server: Address): SlotState =>
   getSlotState(getServerData(snapshot, server), ONLY_SLOT) ?? UNTOUCHED;
 
@@ -32,7 +35,9 @@ export const listWaitingMessages = ({ world }: Snapshot): readonly Envelope<Clus
   ...world.held,
 ];
 
-/** For example, "prepare 1.S1, S1 to S2". */
+/**
+ * Returns the label of a message that has not been delivered yet, such as "prepare 1.S1, S1 to S2".
+ */
 export const nameWaitingMessage = ({
   message,
   from,
@@ -43,10 +48,16 @@ export const nameWaitingMessage = ({
 /** How a server would begin its next ballot. */
 export interface NextBallot {
   readonly server: Address;
-  /** The value that it sets out with. Null if it is proposing already, and would retry. */
+  /**
+   * The value that the server would propose. It is null if the server is already proposing, in
+   * which case the new ballot is a retry.
+   */
   readonly value: string | null;
   readonly event: UntimedEvent<ClusterCall>;
-  /** Why it cannot, as in "is down". */
+  /**
+   * Why the server cannot begin a ballot, as a phrase such as "is down". It is null if the server
+   * can.
+   */
   readonly obstacle: string | null;
 }
 
@@ -73,7 +84,10 @@ export function getNextBallot(
   };
 }
 
-/** The state of a server that has decided. Word for word, "has chosen" would say in DSLabs' terms that it picked the value. */
+/**
+ * The phrase for a server that has decided, in each vocabulary. DSLabs says "chosen" for "decided",
+ * but "has chosen" would suggest that the server picked the value.
+ */
 const HAS_DECIDED: Readonly<Record<VocabularyName, string>> = {
   papers: 'has decided',
   dslabs: 'knows the choice',

@@ -5,18 +5,26 @@ import type { Scenario } from '../scenario/format/index.ts';
 import type { Snapshot } from '../scenario/run.ts';
 import { isExperiment } from '../scenario/runKinds.ts';
 
-/** If a broken rule went on to do harm of its own, returns that. */
+/**
+ * Returns the latest violation of a property, or null. If a broken rule later caused a wrong
+ * outcome under the same property, that outcome is therefore the one returned.
+ */
 export function findViolation(snapshot: Snapshot, property: string): Violation | null {
   return snapshot.violations.findLast((one) => one.property === property) ?? null;
 }
 
-/** Falls back to the id for an unknown property. */
+/**
+ * Returns the sentence that states a safety property, or the id itself if the property is unknown.
+ */
 export function getPropertyStatement(property: string): PhraseOrString {
   const known = findPropertyById(property);
   return known ? toPhrase(known.says) : property;
 }
 
-/** Whether an experiment's caption has asked to be the only notice of the violation. */
+/**
+ * Whether the current caption of an experiment (a scripted demonstration) hides the usual notice of
+ * a safety violation, so that the caption alone reports it.
+ */
 export function hidesViolation(scenario: Scenario, { cue }: Snapshot): boolean {
   const caption = scenario.script[cue.saying ?? -1];
   const hidden = caption?.verb === 'say' ? (caption.arg.hide ?? []) : [];

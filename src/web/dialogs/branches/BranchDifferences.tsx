@@ -7,7 +7,10 @@ import { usePageSession, useSession } from '../../hooks/useSession.ts';
 
 const MAX_LISTED_SLOTS = 8;
 
-/** Lists the slots in which a branch chose another value than the shown branch, each at its latest event. */
+/**
+ * Lists the slots in which the branch `id` chose a different value than the branch on screen. Each
+ * branch is compared as of its latest event.
+ */
 export function BranchDifferences({ id }: { readonly id: number }): ReactNode {
   const { branches } = usePageSession();
   const scenario = useSession((state) => state.scenario);

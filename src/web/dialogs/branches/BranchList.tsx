@@ -24,7 +24,9 @@ export function BranchList({ parent = null }: BranchListProps) {
   );
 }
 
-/** Sorted by fork point. */
+/**
+ * Returns the branches that fork directly from `parent`, sorted by the event at which they fork.
+ */
 function childrenOf(branches: readonly BranchView[], parent: number | null): BranchView[] {
   return branches
     .filter((branch) => branch.parent === parent)

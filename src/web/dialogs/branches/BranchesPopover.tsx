@@ -46,6 +46,9 @@ export function BranchesPopover() {
   );
 }
 
-/** The list stays open while the user steps through the run. */
+/**
+ * Whether a click's target is in the playback controls. Such a click does not close the list of
+ * branches, so that the user can step through the run with the list open.
+ */
 const isInPlaybackBar = (target: EventTarget | null) =>
   target instanceof Element && target.closest('.playback, .slide-controls') !== null;

@@ -4,7 +4,10 @@ import { NothingToCompare } from './NothingToCompare.tsx';
 import { ProtocolComparison } from './ProtocolComparison.tsx';
 import './protocolComparison.css';
 
-/** Compares the run up to the cursor with the same workload under other protocols. */
+/**
+ * The dialog that compares the cost of the current run, up to the cursor, with that of the same
+ * requests and faults under other protocols.
+ */
 export function CompareProtocolsDialog({ onClose }: { onClose(): void }) {
   const hasCalls = useSession(({ snapshot }) => snapshot.facts.calls.length > 0);
   return (

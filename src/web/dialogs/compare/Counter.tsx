@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 interface CounterProps {
   readonly label: string;
   readonly number: string;
-  /** Text for screen readers. */
+  /** The text that screen readers announce instead of the label and the number. */
   readonly description: string;
   readonly hint?: string;
 }

@@ -10,12 +10,12 @@ import { getComparisonColumns } from './comparisonColumns.ts';
 
 interface VariantRowProps {
   readonly variant: ComparedVariant;
-  /** Null while the variant is still being simulated. */
+  /** The measurements for this protocol variant, or null while it is still being simulated. */
   readonly result: ComparisonResult | null;
   /** Whether this is the variant of the run on screen. */
   readonly isCurrent: boolean;
   readonly until: number;
-  /** One per column. */
+  /** The scale for the bar in each column of the table. */
   readonly scales: readonly BarScale[];
   onClose(): void;
 }
@@ -55,7 +55,10 @@ function Bar({ length }: { length: number }) {
   return <span className="compare-bar" style={{ width: `${length}%` }} aria-hidden="true" />;
 }
 
-/** Notes on where this simulation departs from the original run. */
+/**
+ * Shows notes on a protocol variant's simulation, such as actions that it had to skip or that it
+ * stopped early.
+ */
 function Remarks({ result, until }: RemarksProps) {
   const { variant, counters, electionMessages, skippedActions, until: reached } = result;
   const hasElection = electionMessages !== null || counters.phaseOneRuns > 0;
@@ -87,7 +90,11 @@ interface RemarksProps {
   readonly until: number;
 }
 
-/** Opens what the row has measured. A script that the user has not acted in runs as it is, with its captions. */
+/**
+ * The *Run it here* button, which opens the run that this row of the comparison measured. If the
+ * current run is a script in which the user has not acted, it instead plays that script, with its
+ * captions, under the row's protocol.
+ */
 function RunVariantButton(props: Pick<VariantRowProps, 'variant' | 'result' | 'onClose'>) {
   const { variant, result, onClose } = props;
   const { scenarios, record, openRunPath } = usePageSession();

@@ -5,11 +5,14 @@ import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
 import { formatThousands } from '#protocols/shared/ruleText';
 import { formatDuration, formatOneDecimal } from './formatCounters.ts';
 
-/** One metric of the comparison. All but the last are costs, so a shorter bar is better. */
+/**
+ * A column of the table that compares protocols, showing one metric. All columns but the last are
+ * costs, so a shorter bar is better.
+ */
 export interface ComparisonColumn {
   readonly title: string;
   readonly hint: string;
-  /** The bar's value; null for no bar. */
+  /** Returns the number that sets the length of the cell's bar, or null for no bar. */
   value(result: ComparisonResult): number | null;
   text(result: ComparisonResult): string;
 }

@@ -4,7 +4,10 @@ import { formatMs } from '../../design-system/formatMs.ts';
 
 export const NO_VALUE_PLACEHOLDER = '–';
 
-/** For example, "1 012.5". */
+/**
+ * Formats a number with one decimal and a thousands separator, such as "1 012.5". Null becomes a
+ * dash.
+ */
 export function formatOneDecimal(number: number | null): string {
   if (number === null) return NO_VALUE_PLACEHOLDER;
   const [whole, tenths] = number.toFixed(1).split('.');

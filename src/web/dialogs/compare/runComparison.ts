@@ -15,10 +15,10 @@ import type { PageSession } from '../../services/pageSession.ts';
 const EVENTS_PER_TIME_CHECK = 20;
 
 /**
- * Plays each run in turn, one chunk per frame, so that the page stays
+ * Simulates the protocol variants one after another, a little in each frame, so that the page stays
  * responsive.
- * @param onResult called when each variant finishes
- * @returns a function that cancels
+ * @param onResult called when a variant has finished
+ * @returns a function that cancels the remaining work
  */
 function runVariantsInChunks(
   variantRuns: readonly VariantRun[],
@@ -48,9 +48,9 @@ function runVariantsInChunks(
 }
 
 /**
- * Compares the run up to the cursor with the other protocol variants, reporting each result in
- * turn.
- * @returns a function that cancels
+ * Measures the current run up to the cursor, and the same requests and faults under each other
+ * protocol variant. It calls `onResult` as each one finishes.
+ * @returns a function that cancels the comparison
  */
 export function compareProtocolVariants(
   { store, record, frames }: PageSession,

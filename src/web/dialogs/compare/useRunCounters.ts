@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { createCounterReader, type RunCounters } from '#engine/narration/facts/counters';
 import { useSession } from '../../hooks/useSession.ts';
 
-/** The run's costs up to the cursor. */
+/** Returns the costs of the run up to the cursor, such as the number of messages and of ballots. */
 export function useRunCounters(): RunCounters {
   const [counting] = useState(createCounterReader);
   const trace = useSession((state) => state.trace);

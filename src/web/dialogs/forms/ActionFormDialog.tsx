@@ -7,13 +7,22 @@ interface ActionFormDialogProps {
   readonly title: string;
   readonly submitLabel: string;
   readonly children: ReactNode;
-  /** What is wrong with the fields, if anything. From the first submission on, it is shown until it is mended. */
+  /**
+   * Validates the fields, and returns an error message or null. Once the user has tried to submit,
+   * the message stays visible until the fields are corrected.
+   */
   findError?(data: FormData): string | null;
-  /** Performs the action and returns null, or returns a refusal, which is shown until a field changes. */
+  /**
+   * Performs the form's action. Returns null on success, or the reason why the action was refused,
+   * which is shown until a field changes.
+   */
   submit(data: FormData): string | null;
 }
 
-/** The fields of a form that has been submitted in vain, as they are now. */
+/**
+ * The state of a form after a failed submission: the current values of its fields, and the reason
+ * why the action was refused, if it was.
+ */
 interface FailedAttempt {
   readonly data: FormData;
   readonly refusal: string | null;

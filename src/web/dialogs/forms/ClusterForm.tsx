@@ -10,7 +10,10 @@ import { StartForm } from './StartForm.tsx';
 import { TimeoutsForm } from './TimeoutsForm.tsx';
 import { WorkloadForm } from './WorkloadForm.tsx';
 
-/** The forms that call a server, or set up the cluster, its network and its workload. */
+/**
+ * Renders one of the forms that act on the running cluster: calling a server, or changing its
+ * membership, network, timeouts or workload.
+ */
 export function ClusterForm({ form }: { readonly form: OpenDialog }): ReactNode {
   switch (form.kind) {
     case 'start':

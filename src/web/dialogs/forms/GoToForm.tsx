@@ -2,7 +2,7 @@ import { parseJumpTarget } from '#engine/session/playback/jumpTarget';
 import { useSession, useSessionPart } from '../../hooks/useSession.ts';
 import { ActionFormDialog } from './ActionFormDialog.tsx';
 
-/** Jumps to an event number or a time. */
+/** The *Go to event* form, which moves the cursor to an event number or a virtual time. */
 export function GoToForm() {
   const { jumpTo } = useSessionPart('playback');
   const eventIndex = useSession((state) => state.eventIndex);

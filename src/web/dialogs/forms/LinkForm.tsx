@@ -10,12 +10,12 @@ import { ActionFormDialog } from './ActionFormDialog.tsx';
 
 const ENDS = ['from', 'to'] as const;
 
-/** Cuts one direction of a link, or heals it if it is cut. */
+/** The form that cuts one direction of a network link, or heals it if it is already cut. */
 export function LinkForm(): ReactElement {
   const session = usePageSession();
   const { nodes, cuts } = useSession(({ snapshot }) => snapshot.world);
   const links = cross(nodes, nodes, (from, to) => ({ from: from.address, to: to.address }));
-  // It opens on a link that it would cut, so that a second use does not heal the first.
+  // Start with a link that is not cut, so that using the form twice does not heal the first cut.
   const whole = links.find(({ from, to }) => from !== to && !isLinkCut(cuts, from, to));
   const [link, setLink] = useState<DirectedLink>(whole ?? { from: 1, to: 2 });
   const isCut = isLinkCut(cuts, link.from, link.to);

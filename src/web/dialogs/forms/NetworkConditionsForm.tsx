@@ -17,7 +17,7 @@ const LABELS: Readonly<Record<NetworkField, string>> = {
   duplicate: 'Messages that arrive twice, %',
 };
 
-/** Sets delay, loss and duplication from the cursor onwards. */
+/** The form that sets the network's delay, loss and duplication from the cursor onwards. */
 export function NetworkConditionsForm(): ReactElement {
   const session = usePageSession();
   const [current] = useState(() => session.store.getState().snapshot.world.weather);

@@ -4,7 +4,7 @@ interface NumberFieldProps {
   readonly value: number;
 }
 
-/** Validation is left to the enclosing form. */
+/** A labelled text input for a number. The enclosing form validates its value. */
 export function NumberField({ name, label, value }: NumberFieldProps) {
   return (
     <label>

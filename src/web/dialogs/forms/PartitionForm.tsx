@@ -12,7 +12,10 @@ import { ActionFormDialog } from './ActionFormDialog.tsx';
 
 const ALL_SIDES = -1;
 
-/** Assigns each server, and optionally each client, to a side of a partition. */
+/**
+ * The form that partitions the network. The user assigns each server, and optionally each client,
+ * to a side.
+ */
 export function PartitionForm(): ReactElement {
   const session = usePageSession();
   const [world] = useState(() => session.store.getState().snapshot.world);

@@ -4,7 +4,7 @@ import { formatAddress } from '#simulator/address';
 import { acceptsCommands } from './commandServer.ts';
 import { useSnapshotAt } from './useSnapshotAt.ts';
 
-/** Lists only the servers that accept commands. */
+/** A drop-down list for choosing a server. It lists only the servers that accept commands. */
 export function ServerSelect({
   server,
   eventIndex,

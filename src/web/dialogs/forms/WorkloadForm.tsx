@@ -11,7 +11,10 @@ import { NumberField } from './NumberField.tsx';
 
 const ALL_CLERKS = 0;
 
-/** Starts a mix of calls from one clerk or all, at a given rate over a given number of keys. */
+/**
+ * The *Send many requests* form. It starts a mix of Gets, Puts and Appends from one client or all,
+ * at a given rate and over a given number of keys.
+ */
 export function WorkloadForm() {
   const session = usePageSession();
   const clerks = useSession((state) => state.snapshot.world.clerks);

@@ -2,7 +2,9 @@ import type { Snapshot } from '#engine/scenario/run';
 import { getServerRoles } from '#engine/snapshot/serverRoles';
 import type { Address } from '#simulator/address';
 
-/** When roles are on separate servers, only replicas accept commands. */
+/**
+ * Whether a server accepts proposed commands. When roles are on separate servers, only replicas do.
+ */
 export const acceptsCommands = (snapshot: Snapshot, server: Address): boolean =>
   getServerRoles(snapshot, server).includes('replica');
 

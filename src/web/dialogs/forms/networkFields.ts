@@ -9,7 +9,10 @@ const MAX_DELAY_MS = 60_000;
 export const NETWORK_FIELDS = ['least', 'most', 'loss', 'replyLoss', 'duplicate'] as const;
 export type NetworkField = (typeof NETWORK_FIELDS)[number];
 
-/** Leaves out the noise of binary fractions: 0.07 × 100 is 7.000000000000001. */
+/**
+ * Rounds away floating-point error. For example, 0.07 × 100 would otherwise be shown as
+ * 7.000000000000001.
+ */
 const trimNoise = (number: number): number => Number(number.toPrecision(12));
 
 export function toNetworkFields(network: NetworkSettings): Readonly<Record<NetworkField, number>> {
@@ -22,7 +25,10 @@ export function toNetworkFields(network: NetworkSettings): Readonly<Record<Netwo
   };
 }
 
-/** The `current` conditions with the fields that were changed, or what is wrong with those fields. */
+/**
+ * Reads the *Network conditions* form. Returns the `current` settings with the user's changes
+ * applied, or an error message if a changed field is invalid.
+ */
 export function readNetworkFields(
   data: FormData,
   current: NetworkSettings,

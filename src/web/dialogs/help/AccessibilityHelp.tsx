@@ -1,6 +1,9 @@
 import type { ReactElement } from 'react';
 
-/** How to use the page without a mouse, sight or much room, in a section that expands. */
+/**
+ * The collapsible section of *Help* that explains how to use the app with a keyboard, a screen
+ * reader or zoom.
+ */
 export function AccessibilityHelp(): ReactElement {
   return (
     <details className="glossary">

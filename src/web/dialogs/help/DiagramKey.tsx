@@ -33,7 +33,10 @@ const LABELS = {
     '“Why this value?” shows a row for each ballot. The outline marks a majority that voted in one ballot.',
 } as const;
 
-/** One moment of a run in the four pictures, the log and the votes, each with a label that says how to read it. */
+/**
+ * The legend in *Help*. It shows one example moment of a run in each of the four views, the log and
+ * the votes diagram, each with a caption that says how to read it.
+ */
 export function DiagramKey(): ReactElement {
   const terms = useProtocolTerms();
   const [cluster, log, votes, ballots, instances] = useMemo(
@@ -66,7 +69,10 @@ export function DiagramKey(): ReactElement {
   );
 }
 
-/** As in the sandbox, each lane runs into its row of the log if there is room. */
+/**
+ * The example of the *Messages* timeline and the log. On a wide screen they are side by side as in
+ * the sandbox, with each server's line in the timeline leading into its row of the log.
+ */
 function SandboxExample({ log }: { readonly log: LogGridModel }): ReactElement {
   const isStacked = useMediaQuery(BREAKPOINTS.medium);
   const renderTimeline = (rows?: SharedRows): ReactElement => (
@@ -101,7 +107,10 @@ interface LabelledProps {
   readonly children: ReactNode;
 }
 
-/** The example's servers and cells are hidden from screen readers, which have the real ones. */
+/**
+ * Shows example diagrams with the captions that explain them. The diagrams are hidden from screen
+ * readers, so that their servers and cells are not mixed up with those of the real run.
+ */
 function Labelled({ names, children }: LabelledProps): ReactElement {
   return (
     <figure data-names={names.join(' ')}>

@@ -3,8 +3,8 @@ import { useSession } from '../../hooks/useSession.ts';
 import { computeScenarioRunHash } from './scenarioHash.ts';
 
 /**
- * A 16-digit hash of the scenario's whole event log. It is the same on every machine and matches
- * the CLI's output.
+ * A button that computes and shows a 16-digit hash of the scenario's whole event log. The hash is
+ * the same on every machine, and matches the CLI's output.
  */
 export function RunHash() {
   const scenario = useSession((state) => state.scenario);

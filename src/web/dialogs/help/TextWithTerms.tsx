@@ -8,7 +8,7 @@ import { useDefinitions } from './useDefinitions.ts';
 
 interface TextWithTermsProps {
   readonly text: string;
-  /** As for `RichText`. */
+  /** Passed on to `RichText`, as is `values`. Whether the text describes the current run. */
   readonly isAboutRun?: boolean;
   readonly values?: readonly string[];
 }
@@ -19,8 +19,9 @@ interface OpenTerm {
 }
 
 /**
- * Rich text in which the first mention of each glossary term opens its definition. The focus stays
- * where it is, so a clicker keeps working. Give it the text as its key.
+ * Renders rich text in which the first mention of each glossary term can be clicked to show its
+ * definition. Opening a definition does not move the focus, so a presentation remote keeps working.
+ * Pass the text as the React `key`, so that the definition closes when the text changes.
  */
 export function TextWithTerms({ text, isAboutRun = true, values }: TextWithTermsProps) {
   const [open, setOpen] = useState<OpenTerm | null>(null);

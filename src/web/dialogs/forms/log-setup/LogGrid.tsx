@@ -21,13 +21,16 @@ import '../../../design-system/badges.css';
 
 interface LogGridProps {
   readonly draft: LogDraft;
-  /** Its cell is marked and gets the focus, and its reason is shown under that cell's row. */
+  /**
+   * Why the typed log was rejected, or null. The cell at fault is highlighted and focused, and the
+   * reason is shown under its row.
+   */
   readonly refusal: Refusal | null;
   onChange(draft: LogDraft): void;
   onRefuse(refusal: Refusal): void;
 }
 
-/** How far each arrow key moves, in servers and in columns. */
+/** How far each arrow key moves the focus in the grid, as `[rows, columns]`. */
 const ARROW_STEPS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowUp: [-1, 0],
   ArrowDown: [1, 0],
@@ -41,7 +44,10 @@ function focusCell(table: HTMLElement | null, { server, column }: CellPlace): vo
   field?.select();
 }
 
-/** A log whose cells are text fields, with a row for each server. */
+/**
+ * The grid in which the user types a replicated log. It has a row for each server, and a text field
+ * for each slot.
+ */
 export function LogGrid({ draft, refusal, onChange, onRefuse }: LogGridProps): ReactElement {
   const table = useRef<HTMLTableElement>(null);
   const reasonId = useId();

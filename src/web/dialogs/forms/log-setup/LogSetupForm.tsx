@@ -22,7 +22,10 @@ import {
 } from './logDraft.ts';
 import './logSetupForm.css';
 
-/** Each run's unfinished grid, so that Escape or a click beside the dialog loses no typing. *Cancel* discards it. */
+/**
+ * The unfinished contents of the form for each run, kept so that closing the dialog with Escape or
+ * a click outside loses no typing. *Cancel* discards them.
+ */
 const unfinishedDrafts = new WeakMap<Scenario, LogDraft>();
 
 /** Lets the user type the log with which a new run begins. */

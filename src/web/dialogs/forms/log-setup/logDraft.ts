@@ -15,7 +15,10 @@ import type { Address } from '#simulator/address';
 
 export interface LogDraft extends Omit<TypedLog, 'successor'> {
   readonly protocol: ProtocolName;
-  /** The number of servers. Rows beyond it are kept, so that choosing fewer servers loses no text. */
+  /**
+   * The number of servers. `rows` may have more entries than this, so that choosing fewer servers
+   * loses no text.
+   */
   readonly size: number;
   readonly successor: Address | null;
 }
@@ -27,7 +30,10 @@ export const LEADER_PROTOCOL = LOG_PROTOCOLS.find(({ hasLeader }) => hasLeader)
 const EMPTY_CELL: TypedCell = { text: '' };
 const EMPTY_LOG: TypedLog = { rows: [], crashed: [] };
 
-/** The smallest cluster that has this many servers, if there is one. */
+/**
+ * Returns the smallest supported cluster size with at least this many servers, or undefined if
+ * there is none.
+ */
 const findSize = (servers: number): number | undefined =>
   LOG_GRID.sizes.find((size) => size >= servers);
 
@@ -40,7 +46,10 @@ export function toDraft(
   return { ...log, protocol, size, successor: log.successor ?? null };
 }
 
-/** The log that was set up for this run, or else an empty grid for a cluster like the run's. */
+/**
+ * Returns the initial contents of the *Set up a log* form. That is the log that was typed for this
+ * run, or else an empty grid for a cluster like the run's.
+ */
 export function getFirstDraft({ cluster, prelude, playback }: Scenario): LogDraft {
   const protocol = allowsPrelude(cluster.protocol) ? cluster.protocol : LEADER_PROTOCOL;
   return toDraft(protocol, prelude && playback?.typedLog, cluster.peers);
@@ -61,7 +70,10 @@ export function withCell(
   return { ...draft, rows: rows.with(server - 1, row) };
 }
 
-/** Fills the grid from a cell on, with more servers if the rows need them. Returns a sentence if they do not fit. */
+/**
+ * Pastes rows into the grid, starting at the cell `from`, and adds servers if the rows need them.
+ * Returns the new draft, or an error message if the rows do not fit.
+ */
 export function withPastedRows(
   draft: LogDraft,
   from: CellPlace,
@@ -82,7 +94,10 @@ export function withPastedRows(
     );
 }
 
-/** What the grid shows, without hidden rows or choices that do not apply. */
+/**
+ * Converts the form's draft to the log that the grid shows. It leaves out hidden rows and settings
+ * that do not apply, such as a crashed server as the next leader.
+ */
 export function toTypedLog(draft: LogDraft): TypedLog {
   const { size, protocol, successor } = draft;
   const rows = range(size).map((i) => {
@@ -94,14 +109,20 @@ export function toTypedLog(draft: LogDraft): TypedLog {
   return { rows, crashed, ...(canTakeOver && getProtocol(protocol).hasLeader && { successor }) };
 }
 
-/** How a cell is drawn. */
+/** The state and colour with which a cell of the typed log is drawn. */
 export interface CellLook {
   readonly state: 'empty' | 'unreadable' | 'accepted' | 'decided';
-  /** The value's colour, as `data-look` takes it. */
+  /**
+   * The colour of the cell's value, for the `data-look` attribute: an index into the value colours,
+   * or `none` for a no-op.
+   */
   readonly colour?: number | 'none';
 }
 
-/** The look of each cell, by column and then by server. Values get their colours slot by slot, as they will in the run. */
+/**
+ * Returns the state and colour of each cell, indexed by column and then by server. Colours are
+ * assigned to values slot by slot, in the same order as they will be in the run.
+ */
 export function getCellLooks(draft: LogDraft): readonly (readonly CellLook[])[] {
   const labels: string[] = [];
   return range(LOG_GRID.slots).map((column) =>
