@@ -13,10 +13,13 @@ export interface PlaybackLoopOptions {
   readonly frames: FrameScheduler;
   readonly clock: VirtualClock;
   branch(): Branch;
-  /** The virtual time to advance to after `elapsedMs` of real time; null to stand still. */
+  /**
+   * Returns the virtual time to advance to after `elapsedMs` of real time, or null if the clock
+   * should not advance.
+   */
   getTarget(now: Micros, elapsedMs: number): Micros | null;
   isPlaying(): boolean;
-  /** Called after each event. Returns whether the frame ends with it. */
+  /** Called after each event. Returns true if no further events may be played in this frame. */
   onEvent(): boolean;
   stopsAtViolations(): boolean;
   onMoved(): void;
@@ -27,7 +30,10 @@ export interface PlaybackLoopOptions {
   onStopped(reason: PhraseOrString): void;
 }
 
-/** Longer frames are clamped, so that a hidden tab or a slow machine does not make time jump. */
+/**
+ * The most real time that one frame counts for. Longer frames are clamped, so that a hidden tab or
+ * a slow computer does not make time jump.
+ */
 const LONGEST_FRAME_MS = 100;
 
 export function createPlaybackLoop(options: PlaybackLoopOptions): PlaybackLoop {

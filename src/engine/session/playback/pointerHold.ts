@@ -2,17 +2,18 @@ import type { StoreApi } from 'zustand/vanilla';
 import { findLastAction } from '../../narration/facts/busyRunQueries.ts';
 import type { SessionState } from '../state/state.ts';
 
-/** Whether this change of state shows what came of the user's latest fault or repair. */
+/** Whether this change of state shows the outcome of the user's latest fault or repair. */
 function showsOutcome(now: SessionState, before: SessionState): boolean {
-  // A clock that plays at a steady speed has no outcomes, only the next event.
+  // Playback at a steady speed shows no outcome captions, so the next event counts as the outcome.
   if (now.player === 'playing') return now.eventIndex > before.eventIndex;
   const isTold = now.captionTopic === 'outcome' || now.captionTopic === 'routine';
   return (isTold && now.captionTopic !== before.captionTopic) || (before.playing && !now.playing);
 }
 
 /**
- * Stops the clock while the mouse is over something that a click would act on, so that it is still
- * there for the click. After a fault or a repair, the clock goes on until the outcome has been shown.
+ * Holds playback while the mouse is over something clickable, so that the target is still there
+ * when the user clicks. After a fault or a repair, playback is not held until the outcome has been
+ * shown.
  * @returns the function to call when the mouse moves, clicks or leaves
  */
 export function createPointerHold(store: StoreApi<SessionState>): (isOverTarget: boolean) => void {

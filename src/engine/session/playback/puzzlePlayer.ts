@@ -12,9 +12,15 @@ import { advanceTo } from './core/moves.ts';
 import type { SessionCore } from './core/sessionCore.ts';
 import type { PerformAction, UserActions } from './userActions.ts';
 
-/** In a puzzle, every change of the faults shows its result at once, instead of playing towards it. */
+/**
+ * Controls playback in a puzzle, where every change to the faults jumps straight to the resulting
+ * end of the run instead of playing towards it.
+ */
 export interface PuzzlePlayer {
-  /** Goes to where the run rests, also past a violation. It does nothing outside a puzzle. */
+  /**
+   * Goes to the point where the puzzle's run becomes idle, even if that is past a safety violation.
+   * It does nothing outside a puzzle.
+   */
   showResult(): void;
   /** Adds or removes a fault. The others are kept, even those that come after the cursor. */
   readonly perform: PerformAction;
@@ -22,7 +28,10 @@ export interface PuzzlePlayer {
   setFaults(faults: readonly Fault[], description: PhraseOrString): void;
 }
 
-/** @param animate moves the messages that follow an event, up to the cursor */
+/**
+ * Creates the controls for playing a puzzle.
+ * @param animate animates the messages between the given event and the cursor
+ */
 export function createPuzzlePlayer(
   core: SessionCore,
   actions: UserActions,
@@ -65,7 +74,10 @@ export function createPuzzlePlayer(
   };
 }
 
-/** A result is simulated within one frame, and the run of a user's file may never rest. */
+/**
+ * The maximum number of events to simulate for a puzzle's result. The simulation must fit in one
+ * frame, and a puzzle from a user's file may never become idle.
+ */
 const MAX_EVENTS = 1000;
 
 function playToRest(branch: Branch): void {
@@ -78,8 +90,8 @@ function playToRest(branch: Branch): void {
 }
 
 /**
- * Where a puzzle's branch will rest; null if it has got there. It may end earlier after a fault that
- * was made with Details open.
+ * Returns the snapshot at which a puzzle's run will become idle, or null if the branch has already
+ * got there. A branch can end earlier if the user made a fault while the *Details* panel was open.
  */
 export function findComingRest(record: CurrentBranchReader, length: number): Snapshot | null {
   if (length >= MAX_EVENTS) return null;
@@ -91,7 +103,10 @@ export function findComingRest(record: CurrentBranchReader, length: number): Sna
   return rest;
 }
 
-/** The events of a run with these faults, in this order, up to its rest. */
+/**
+ * Returns the events of a run in which these faults happen in this order, up to the point where it
+ * becomes idle.
+ */
 function simulateFaults(run: Run, faults: readonly Fault[]): readonly ClusterEvent[] {
   const branch = createBranch(run);
   for (const fault of faults) {
@@ -107,10 +122,13 @@ function simulateFaults(run: Run, faults: readonly Fault[]): readonly ClusterEve
   return Array.from({ length: branch.length }, (_, i) => branch.eventAt(i + 1) as ClusterEvent);
 }
 
-/** A puzzle's faults all come within its first few rounds. */
+/**
+ * The maximum number of events to play while looking for the message that a fault applies to. A
+ * puzzle's faults all come within its first few rounds.
+ */
 const MAX_EVENTS_TO_FAULT = 200;
 
-/** Stops just before the message arrives, and returns it. */
+/** Plays the branch until just before the given message arrives, and returns that message. */
 function playUntilDue(branch: Branch, { kind, from, to }: FirstMessage) {
   while (branch.eventIndex < MAX_EVENTS_TO_FAULT) {
     const next = branch.upcoming();

@@ -4,8 +4,9 @@ import { createVirtualClock, type FrameScheduler, type VirtualClock } from './co
 import { getApparentSpeed } from './pacing/pace.ts';
 
 /**
- * How often a component updates while the run moves fast: 'close' for diagrams, 'legible' for text.
- * The log and the machines show the same facts, so they have a diagram's pace in one shared turn.
+ * How often a component updates while the run moves fast: 'close' is for diagrams, and the slower
+ * 'legible' is for text. 'log' is as fast as 'close', but all its components render in the same
+ * frame, because the log and the state machines show the same facts.
  */
 export type RenderPace = 'close' | 'log' | 'legible';
 
@@ -18,29 +19,39 @@ const FRAMES_BETWEEN_RENDERS: Readonly<Record<RenderPace, number>> = {
 /** The run counts as idle after this many frames without a rapid step. */
 const IDLE_AFTER_FRAMES = 8;
 /**
- * While running to a goal, each component renders only about once a second, since nobody watches
- * the steps.
+ * The number of frames between renders during *Run until*. Components take turns, so each renders
+ * only about once a second, which is enough because nobody watches the individual steps.
  */
 const FAST_FORWARD_FRAME_INTERVAL = 6;
 
-/** What is out of view catches up after this many frames without a change. */
+/**
+ * The number of frames without a change after which off-screen components are brought up to date.
+ */
 const CATCH_UP_AFTER_FRAMES = 20;
 
 /** Steps fewer than this many frames apart cannot be seen individually. */
 const BLUR_FRAMES = 6;
 
-/** A user who moves the cursor by more events at once is scrubbing, not reading. */
+/**
+ * The largest cursor move, in events, that still counts as reading. A user who moves further at
+ * once is scrubbing.
+ */
 const LEAP_EVENTS = 50;
-/** From this speed on, messages that take less than a frame are not animated. */
+/**
+ * The playback speed at or above which messages that take less than a frame are no longer animated.
+ */
 const FAST_FORWARD_SPEED = 2;
 const FRAME_MS = 16;
 /** During fast-forward, animation resumes after this many frames without an event. */
 const ANIMATE_AFTER_FRAMES = 30;
 
-/** Up to this speed, milestones come slowly enough to be read. */
+/** The highest playback speed at which captions change slowly enough to be read. */
 const READING_SPEED = 0.02;
 
-/** A milestone's caption and its picture must appear together, so they do not take turns. */
+/**
+ * Whether this state change shows a new caption at a readable speed. All components then render at
+ * once instead of taking turns, so that the caption and its diagram appear together.
+ */
 function isNewCaption(now: SessionState, before: SessionState): boolean {
   const speed = now.player === 'autoplaying' ? getApparentSpeed(now) : now.speed;
   // The phases of a routine request share one caption.
@@ -59,7 +70,10 @@ function shouldFastForward(now: SessionState, before: SessionState): boolean {
   );
 }
 
-/** Hover changes and progress updates are not user actions, so they need no immediate render. */
+/**
+ * Whether a state change needs no immediate render. That is so if only the hovered item or the
+ * progress of a long task has changed.
+ */
 function canWait(now: SessionState, before: SessionState): boolean {
   const keys = Object.keys(now) as (keyof SessionState)[];
   return keys.every((key) => key === 'hover' || key === 'work' || now[key] === before[key]);
@@ -67,8 +81,8 @@ function canWait(now: SessionState, before: SessionState): boolean {
 
 /**
  * Decides when components render. After a user action, all render immediately. While the run moves
- * fast, during playback or with a key held, one renders per frame, and text less often than
- * diagrams. A component that is out of view waits until the run rests.
+ * fast, during playback or with a key held down, one component renders per frame, and text less
+ * often than diagrams. An off-screen component waits until the run stops changing.
  */
 export interface RenderScheduler {
   /** Brings every component up to date, for code that is about to read the page. */
@@ -80,7 +94,7 @@ export interface RenderScheduler {
   markDragStep(): void;
 }
 
-/** One component's throttled copy of the session. */
+/** A throttled copy of the session's store and clock, from which one component renders. */
 export interface ThrottledSession extends SessionToRender {
   /**
    * Starts updates when the component mounts.
@@ -97,10 +111,10 @@ export interface SessionToRender {
 
 interface Subscriber extends SessionToRender {
   readonly pace: RenderPace;
-  /** The frame at which it may render again. */
+  /** The number of the first frame in which the component may render again. */
   due: number;
   isInView: boolean;
-  /** The session state that it last rendered. */
+  /** The session state that the component last rendered. */
   shown: SessionState | null;
 }
 
@@ -159,10 +173,12 @@ export function createRenderScheduler(
   }
 
   /**
-   * During playback every frame animates, so components take turns, longest waiting first. Between
-   * manual steps nothing moves, and one frame costs the browser the same for several components as
-   * for one, so all diagrams render together. A drag leaves no frame free for text, so text
-   * that is due renders with them.
+   * Renders the components whose turn has come in this frame:
+   * - During playback every frame animates, so one component renders per frame, the longest waiting
+   *   first.
+   * - Between manual steps all diagrams render together, because nothing is moving and a frame
+   *   costs the browser the same for several components as for one.
+   * - During a drag the diagrams render in every frame, so any text that is due renders with them.
    */
   function drawDue(): void {
     const state = session.store.getState();

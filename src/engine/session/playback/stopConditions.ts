@@ -99,7 +99,10 @@ function touched({ before, after, event, outcome }: StopCheckContext): readonly 
 const formatSlot = ({ after }: StopCheckContext, position: number) =>
   `${getProtocolLabels(after.protocol).position} ${position}`;
 
-/** A server has decided a slot beyond one that it has not. */
+/**
+ * Describes a hole that this event created, by a server deciding a slot beyond one that it has not
+ * decided. Returns null if there is no new hole.
+ */
 function describeNewHole(step: StopCheckContext): PhraseOrString | null {
   const { node } = step.outcome;
   if (node === null || isClerk(node)) return null;

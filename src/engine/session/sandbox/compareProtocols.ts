@@ -43,15 +43,25 @@ export function usesVariant(
   return isOnlyOne || preemption === variant.preemption;
 }
 
-/** These names time something else in each protocol: `retry` is a round in one, and a resend in another. */
+/**
+ * The timer settings that are not carried over to another protocol, because their names mean
+ * different things there. For example, `retry` restarts a round in one protocol and resends a
+ * message in another.
+ */
 const UNSHARED_TIMERS: readonly string[] = ['retry', 'retryMax', 'retryCap', 'heartbeat'];
 
-/** A script that can be played under another protocol has chosen its timers for that one too. */
+/**
+ * Whether all of a scenario's timer settings apply when it is replayed under `protocol`. This is
+ * true for its own protocol, and for a script that was written to run under `protocol` too.
+ */
 const keepsAllTimers = (scenario: Scenario, protocol: ProtocolName): boolean =>
   protocol === scenario.cluster.protocol ||
   (scenario.script.length > 0 && canRunWithProtocol(scenario, protocol));
 
-/** Those of a run's timers that apply to its comparison with `protocol`. */
+/**
+ * Returns those of a run's timer settings that still apply when it is replayed under `protocol` for
+ * comparison.
+ */
 function carryTimers(timers: TimerMs, scenario: Scenario, protocol: ProtocolName): TimerMs {
   if (keepsAllTimers(scenario, protocol)) return timers;
   return Object.fromEntries(
@@ -59,7 +69,10 @@ function carryTimers(timers: TimerMs, scenario: Scenario, protocol: ProtocolName
   );
 }
 
-/** The run's cluster under a variant, without a script. Timers that do not carry over are the protocol's usual ones. */
+/**
+ * Returns a scenario with the run's cluster under another protocol variant, and without a script.
+ * Timer settings that do not carry over get that protocol's usual values.
+ */
 function createVariantScenario(
   scenario: Scenario,
   variant: Pick<ClusterSettings, 'protocol' | 'preemption'>,
@@ -78,7 +91,10 @@ function createVariantScenario(
   );
 }
 
-/** A sentence for each protocol with the timeouts that its variants have at the cursor, where the run has `timers`. */
+/**
+ * Returns one sentence per protocol that lists the timeouts it uses in the comparison.
+ * @param timers the open run's timer settings at the cursor
+ */
 export const listComparedTimeouts = (scenario: Scenario, timers: TimerMs): readonly string[] =>
   PROTOCOL_NAMES.map((protocol) => {
     const { cluster } = createVariantScenario(scenario, { ...scenario.cluster, protocol });
@@ -91,7 +107,7 @@ export const listComparedTimeouts = (scenario: Scenario, timers: TimerMs): reado
     return `Timeouts in ${getProtocol(protocol).label}${when}: ${listSettings(latest).join('; ')}.`;
   });
 
-/** The current run up to the cursor. */
+/** The open run up to the cursor, in the form needed to replay it under other protocols. */
 export interface ComparisonInput {
   readonly scenario: Scenario;
   /** The script's and the user's actions, in order. */
@@ -101,22 +117,37 @@ export interface ComparisonInput {
 
 export interface ComparisonResult {
   readonly variant: ComparedVariant;
-  /** They leave out what `electionMessages` counts. */
+  /**
+   * The run's counts of messages, phase 1 runs and so on. They exclude the initial election, whose
+   * messages `electionMessages` counts.
+   */
   readonly counters: Omit<RunCounters, 'byKind'>;
-  /** The cost of electing a leader before the first action; null if there was no such election. */
+  /**
+   * The number of messages used to elect a leader before the first action, or null if there was no
+   * such election.
+   */
   readonly electionMessages: number | null;
-  /** Completed client calls. `calls` counts all of them, including queued ones. */
+  /** The number of completed client calls. `calls` counts all calls, including queued ones. */
   readonly answered: number;
   readonly calls: number;
-  /** Over completed calls; null if there are none. */
+  /** The mean time that a completed client call took, or null if none has completed. */
   readonly meanWait: Micros | null;
-  /** Includes outstanding calls. */
+  /**
+   * The longest time that a client has waited for a reply, including calls that are still
+   * outstanding.
+   */
   readonly longestWait: Micros;
   /** The number of actions that do not apply to this variant. */
   readonly skippedActions: number;
-  /** The time reached, on the original run's clock. It is earlier at the event limit, and later if requests were open. */
+  /**
+   * The virtual time that this replay reached, on the original run's clock. It is earlier than the
+   * original's end if the event limit was hit, and later if requests were still outstanding.
+   */
   readonly until: Micros;
-  /** The run that was measured, so that it can be opened. Absent for the run on the screen. */
+  /**
+   * The replayed run, so that the user can open it. It is absent for the original run, which is
+   * already open.
+   */
   readonly measured?: { readonly scenario: Scenario; readonly path: RunPath };
 }
 
@@ -148,17 +179,26 @@ export interface VariantRun {
 
 export const MAX_EVENTS = 100_000;
 
-/** A slower protocol must not seem to fail only because the original run ended with its own last answer. */
+/**
+ * The extra virtual time that a replay gets to finish its outstanding requests. Without it, a
+ * slower protocol would seem to fail only because the original run ended with its own last reply.
+ */
 export const TIME_TO_FINISH = msToMicros(2000);
 
-/** A run with a leader that acts before it has one, as a duel does, is about that election. */
+/**
+ * Whether the run's first action comes before its first leader is elected, as in a duel between
+ * leaders. The election is then part of what is compared, so it is not played beforehand.
+ */
 function stagesElection({ scenario, actions, until }: ComparisonInput): boolean {
   if (!getProtocol(scenario.cluster.protocol).hasLeader) return false;
   const election = simulateFirstElection(createBareRun(scenario));
   return (actions[0]?.at ?? until) < (election.at(-1)?.at ?? Infinity);
 }
 
-/** Manual deliveries cannot be repeated under another variant, because the messages differ. */
+/**
+ * Creates a run of the scenario with no script and with automatic delivery. Manual deliveries
+ * cannot be repeated under another protocol variant, because its messages differ.
+ */
 const createBareRun = (scenario: Scenario): Run =>
   createRun({
     ...scenario,
@@ -224,7 +264,10 @@ export function startVariantRun(
   return toVariantRun(play());
 }
 
-/** Measures the run on the screen like the other variants, but with exactly its own events. */
+/**
+ * Replays the open run with exactly its own events, so that it is measured in the same way as the
+ * variants that it is compared with.
+ */
 export function startOriginalRun(
   input: ComparisonInput,
   variant: ComparedVariant,
@@ -255,7 +298,10 @@ function toVariantRun(steps: Generator<null, ComparisonResult>): VariantRun {
   };
 }
 
-/** Returns where to measure. Time that brings no further answer is not counted, so futile retries cost nothing extra. */
+/**
+ * Continues a replay past `until` so that outstanding requests can finish, and returns the position
+ * at which to measure it. That is the last reply, so futile retries after it are not counted.
+ */
 function* finishRequests(replay: Replay, until: Micros): Generator<null, ReplayPosition> {
   const getWorld = (): Snapshot['world'] => replay.getPosition().snapshot.world;
   const deadline = until + TIME_TO_FINISH;

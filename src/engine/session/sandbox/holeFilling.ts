@@ -17,19 +17,31 @@ export interface Hole {
   readonly slot: number;
 }
 
-/** What the user can do about a hole. */
+/**
+ * A plan for filling a hole in the log with a no-op: the actions to perform, and an explanation for
+ * the user.
+ */
 export interface HoleFill {
   readonly explanation: PhraseOrString;
-  /** Empty if no server can propose there now. */
+  /**
+   * The actions that make a server propose the no-op. The list is empty if no server can propose in
+   * that slot now.
+   */
   readonly actions: readonly UntimedEvent<ClusterCall>[];
 }
 
-/** A server acts on a timeout only if it has seen no progress in the one or two before. */
+/**
+ * The maximum number of times that a timer is fired to make a server act. A server acts on a
+ * timeout only if it saw no progress during the previous one or two.
+ */
 const MAX_TIMEOUTS = 3;
 
 type Planner = (run: Run, snapshot: Snapshot, hole: Hole) => HoleFill | null;
 
-/** Each protocol fills a hole by its own rules, so the no-op gives way to a value that may be chosen. */
+/**
+ * For each kind of protocol, the function that plans how a server fills a hole. Each follows the
+ * protocol's own rules, so a value that may already be chosen wins over the no-op.
+ */
 const PLANNERS: Record<ProtocolTraits['commandRole'], Planner> = {
   proposer: (_run, _snapshot, { server, slot }) => ({
     explanation: phrase`${formatAddress(server)} proposes a no-op for instance ${slot}. If phase 1 finds an accepted value there, it proposes that instead.`,
@@ -57,7 +69,10 @@ const PLANNERS: Record<ProtocolTraits['commandRole'], Planner> = {
   },
 };
 
-/** Tries the hole's own server first. Null if the cell is not a hole. */
+/**
+ * Returns a plan for filling a hole with a no-op. It tries the server that has the hole first, and
+ * then the other running servers. Returns null if the slot is not a hole at that server.
+ */
 export function planHoleFill(run: Run, snapshot: Snapshot, hole: Hole): HoleFill | null {
   if (!getLogCell(snapshot, hole.server, hole.slot).hole) return null;
   const { commandRole, slotName } = getProtocol(snapshot.protocol);
@@ -77,7 +92,10 @@ export function planHoleFill(run: Run, snapshot: Snapshot, hole: Hole): HoleFill
   return { explanation, actions: [] };
 }
 
-/** The timeouts after which the server does what is wanted; null if it does not. */
+/**
+ * Returns the actions that fire a server's timer repeatedly until the outcome satisfies `isWanted`.
+ * Returns null if that does not happen within `MAX_TIMEOUTS`.
+ */
 function timeOutUntil(
   run: Run,
   from: Snapshot,

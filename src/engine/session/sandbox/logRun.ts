@@ -20,7 +20,10 @@ import {
   listConditionsSetAside,
 } from './newRun.ts';
 
-/** The cluster for which a log is built. It has the sandbox's usual settings, which the builder relies on. */
+/**
+ * Returns the cluster settings for a run that starts from a log typed into *Set up a log*. They are
+ * the sandbox's usual settings, on which the search for that log's history relies.
+ */
 export function createLogCluster(protocol: ProtocolName, peers: number): ClusterSettings {
   const { cluster } = createNewRun(createSandboxScenario(), { protocol, peers });
   return { ...cluster, timers: getUsualTimers(protocol) };
@@ -53,7 +56,10 @@ function describeLeadership(scenario: Scenario, { successor }: TypedLog): string
   return last && last !== successor ? `${formatAddress(last)} led last, and ${next}` : next;
 }
 
-/** Replaces the open run with a paused one, and says how its settings differ from the user's. */
+/**
+ * Replaces the open run with a paused run that starts from a log typed into *Set up a log*. A toast
+ * says which of the user's settings the new run does not use.
+ */
 export function openLogRun(session: Session, scenario: Scenario): void {
   const setAside = new Intl.ListFormat('en-GB').format(listSettingsSetAside(session, scenario));
   const notes = [

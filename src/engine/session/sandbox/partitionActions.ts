@@ -6,7 +6,10 @@ import type { CutLink } from '#simulator/world';
 import { getPartitionGroups } from '../../snapshot/partitionGroups.ts';
 import type { Session } from '../session.ts';
 
-/** The sides that the form has. Further ones are shown as its last. */
+/**
+ * The names of the sides in the partition form. If a partition has more groups, the extra ones are
+ * shown as part of the last side.
+ */
 export const SIDE_NAMES = ['A', 'B', 'C'] as const;
 
 /** The side number of each server, in order; all 0 if there is no partition. */
@@ -17,7 +20,11 @@ function getPartitionSides(world: ClusterWorld): readonly number[] {
   );
 }
 
-/** The current partition or, if there is none, one that cuts off the largest minority, with the leader in it. */
+/**
+ * Returns the side on which the partition form initially puts each server. That is the current
+ * partition or, if there is none, one that cuts off the largest possible minority, including the
+ * leader.
+ */
 export function suggestPartitionSides(world: ClusterWorld): readonly number[] {
   const sides = getPartitionSides(world);
   if (new Set(sides).size > 1) return sides;
@@ -28,7 +35,10 @@ export function suggestPartitionSides(world: ClusterWorld): readonly number[] {
   return world.nodes.map((node) => Number(minority.includes(node)));
 }
 
-/** The side of the only servers that a client can reach; null if it reaches several sides. */
+/**
+ * Returns the side of the partition that a client is on, which is the only side whose servers it
+ * can reach. Returns null if it can reach several sides, or none.
+ */
 export function findClientSide(
   { nodes, cuts }: ClusterWorld,
   sides: readonly number[],
@@ -40,9 +50,9 @@ export function findClientSide(
 }
 
 /**
- * Replaces the partition that the form has shown, and keeps every other cut. Returns an error
- * message if all servers are on one side, otherwise null.
- * @param clientSides a client without a side reaches every server
+ * Applies the partition form: it replaces the partition that the form showed, and keeps every other
+ * cut link. Returns an error message if all servers are on one side, and null otherwise.
+ * @param clientSides the side of each client. A client without a side can reach every server.
  */
 export function submitPartition(
   session: Session,
@@ -69,7 +79,7 @@ export function submitPartition(
   return null;
 }
 
-/** Puts the server on a side of its own, and keeps every cut. */
+/** Partitions a server from all the other servers. Links that are already cut stay cut. */
 export function isolateServer(session: Session, server: Address): void {
   const { world } = session.store.getState().snapshot;
   const sides = getPartitionGroups(world) ?? [world.nodes.map(({ address }) => address)];
@@ -79,7 +89,10 @@ export function isolateServer(session: Session, server: Address): void {
   partitionNetwork(session, groups, world.cuts, description);
 }
 
-/** A `partition` event replaces all cuts, so those that are to stay are made again in the same action. */
+/**
+ * Partitions the network into `groups` while keeping the cut links in `kept`. A `partition` event
+ * replaces all cuts, so those links are cut again as part of the same undo step.
+ */
 function partitionNetwork(
   session: Session,
   groups: readonly (readonly Address[])[],

@@ -5,8 +5,9 @@ import type { Address } from '#simulator/address';
 import type { ClusterSettings } from '../../scenario/format/index.ts';
 
 /**
- * Adapts an external event for a comparison run. Returns null for actions on single messages and
- * for calls that only one protocol has.
+ * Adapts a user's or script's action so that it can be replayed under another protocol for
+ * comparison. Returns null for actions on single messages, and for calls that only one protocol
+ * has.
  */
 export function translateEventToProtocol(
   action: ClusterEvent,

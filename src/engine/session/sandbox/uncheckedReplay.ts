@@ -11,12 +11,15 @@ export interface ReplayPosition {
   readonly at: Micros;
 }
 
-/** A run without its safety checks. Statistics do not need them, and they would be most of the work. */
+/**
+ * A replay of a run that skips the safety checks. Statistics do not need the checks, which would be
+ * most of the work.
+ */
 export interface Replay {
   getPosition(): ReplayPosition;
   getTrace(): RunTrace;
   apply(event: ClusterEvent): ClusterOutcome;
-  /** Applies the next message or timer. Returns null if none is due by then. */
+  /** Applies the next message or timer. Returns null if none is due by `deadline`. */
   applyNext(deadline: Micros): ClusterOutcome | null;
 }
 

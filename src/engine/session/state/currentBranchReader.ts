@@ -18,7 +18,7 @@ export interface CurrentBranchReader
     | 'isScriptOver'
   > {
   summaryAt(eventIndex: number): EventSummary | undefined;
-  /** Describes the event in the current vocabulary. */
+  /** Returns the description of an event, in the vocabulary that the user has chosen. */
   readonly narrationAt: (eventIndex: number) => EventNarration | undefined;
   /** The event at which a slide begins; undefined if the branch has not reached it. */
   getSlideEventIndex(slide: number): number | undefined;
@@ -27,6 +27,9 @@ export interface CurrentBranchReader
   getCaptionedBranch(): CaptionedBranch;
   /** The run and the current branch's path, as needed for sharing. */
   getCurrentRun(): { readonly run: Run; readonly path: RunPath };
-  /** The cursor's event index. During a replay, that is where the cursor will be afterwards. */
+  /**
+   * Returns the cursor's event index. While a saved run is being replayed, it returns where the
+   * cursor will be afterwards.
+   */
   getCursor(): number;
 }

@@ -4,9 +4,11 @@ import type { Scenario } from '../../scenario/format/index.ts';
 import { isExperiment } from '../../scenario/runKinds.ts';
 
 /**
- * Whether an experiment has made its point while a client still waits, as PMMC's race has. Playing halts there,
- * unlike Go to end, and what follows is an ordinary run. A bug's run goes on, since its wrong answer has yet to arrive.
- * @param saidAt the event of the last caption
+ * Whether an experiment (a demonstration that plays by itself) reaches its last caption while a
+ * client is still waiting, as PMMC's race does. *Play* halts at that caption, unlike *Go to end*,
+ * and what follows is an ordinary run. This is false if a bug is enabled, because the wrong reply
+ * has yet to arrive.
+ * @param saidAt the event index of the last caption
  */
 export function endsEarly(
   scenario: Scenario,

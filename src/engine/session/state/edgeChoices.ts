@@ -1,13 +1,25 @@
 import type { Snapshot } from '../../scenario/run.ts';
 
-/** What bears on the edge between the timeline and the log. Undo takes none of it back; a new run does. */
+/**
+ * The facts that determine where the divider between the timeline and the log diagram sits. They
+ * are reset by a new run, but not by *Undo*.
+ */
 export interface EdgeChoices {
-  /** Whether the user has sent a request by hand in this run, and has switched on Keep sending in it. */
+  /**
+   * Whether the user has sent a request by hand in this run. `hasKeptSending` is whether the user
+   * has turned on *Keep sending* in it.
+   */
   readonly hasSentRequest: boolean;
   readonly hasKeptSending: boolean;
-  /** Where the run ended in the shared link that opened it. */
+  /**
+   * The end of the run as stored in the shared link that opened it, or null if it did not come from
+   * a link.
+   */
   readonly sharedEnd: { readonly eventIndex: number; readonly snapshot: Snapshot } | null;
-  /** The log's share of the picture's width, if the user has moved the edge. */
+  /**
+   * The fraction of the width that the log diagram takes, if the user has dragged the divider
+   * between it and the timeline.
+   */
   readonly draggedShare: number | null;
 }
 
@@ -18,5 +30,8 @@ export const NO_EDGE_CHOICES: EdgeChoices = {
   draggedShare: null,
 };
 
-/** How far the user can move the edge. */
+/**
+ * The smallest and largest fractions of the width that the user can give the log diagram by
+ * dragging the divider.
+ */
 export const DRAGGED_SHARES = { least: 0.1, most: 2 / 3 };

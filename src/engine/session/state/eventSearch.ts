@@ -17,22 +17,31 @@ import type { EventSummary } from '../../narration/sentences/eventSummary.ts';
 import { getEventSummary } from '../../narration/sentences/eventSummary.ts';
 import { narrateSummary } from '../../narration/sentences/narrator.ts';
 
-/** One message of an event, or the event itself, must match all filters. */
+/**
+ * A parsed query for searching a run's events. An event matches if all the filters match either the
+ * event itself or a single message that it sent or received.
+ */
 export interface EventQuery {
-  /** Lowercase names of message kinds, event types, calls, timers or timeline notable events. */
+  /**
+   * The lower-case names to match: of message kinds, event types, calls, timers, or notable events
+   * in the timeline.
+   */
   readonly kinds: readonly string[];
   readonly peers: readonly Address[];
   readonly senders: readonly Address[];
   readonly receivers: readonly Address[];
-  /** Instances or slots. */
+  /** The numbers of the instances or slots to match. */
   readonly slots: readonly number[];
-  /** Lowercase, such as "1.s3". */
+  /** The ballots to match, in lower case, such as "1.s3". */
   readonly ballots: readonly string[];
   /** Lowercase words and quoted phrases to find in the event's description. */
   readonly words: readonly string[];
 }
 
-/** `problem` describes an invalid filter. */
+/**
+ * The result of parsing an event search. `query` is null if the text is empty or invalid, and
+ * `problem` then describes any invalid filter.
+ */
 export interface EventQueryParseResult {
   readonly query: EventQuery | null;
   readonly problem: string | null;
@@ -81,7 +90,10 @@ export function parseEventQuery(text: string): EventQueryParseResult {
   return { query: hasFilters ? query : null, problem: null };
 }
 
-/** Lowercase, with the quotation marks and spaces that a keyboard has. */
+/**
+ * Converts a text to lower case, and replaces typographic quotation marks and non-breaking spaces
+ * with those on a keyboard.
+ */
 const normalize = (text: string): string =>
   text.toLowerCase().replace(/[‘’]/g, "'").replace(/[“”]/g, '"').replaceAll('\u00a0', ' ');
 
@@ -113,7 +125,10 @@ interface SearchableEvent {
   readonly summary: EventSummary | undefined;
 }
 
-/** What one query's filters are compared with: a message that an event received or sent, or the event itself. */
+/**
+ * One thing that a query's filters are tested against: either a message that an event received or
+ * sent, or the event itself.
+ */
 interface Subject {
   readonly kinds: readonly string[];
   readonly peers: readonly Address[];
@@ -154,7 +169,10 @@ function listSubjects(candidate: SearchableEvent): readonly Subject[] {
   return [own, ...messages.map((one) => toSubject(one, eventKinds))];
 }
 
-/** A message matches its name in either vocabulary and its category, so `accept` also finds a P2A. */
+/**
+ * Converts a message to the form that search filters are tested against. It matches its name in
+ * either vocabulary and its category, so `accept` also finds a P2A.
+ */
 function toSubject(traced: TracedMessage, eventKinds: readonly string[]): Subject {
   const { from, to, message } = traced;
   const { kind } = message;
@@ -176,7 +194,10 @@ function listEventKinds({ event, trace, eventIndex }: SearchableEvent): readonly
   return [event.type, timer, ...(isTimeoutAt(trace.waits, eventIndex) ? ['timeout'] : [])];
 }
 
-/** The most waits that may have begun during one that runs out. */
+/**
+ * The number of most recently started timers that `isTimeoutAt` examines to find one that expired
+ * at an event.
+ */
 const MAX_LATER_WAITS = 600;
 
 function isTimeoutAt(waits: RunTrace['waits'], eventIndex: number): boolean {
@@ -186,7 +207,7 @@ function isTimeoutAt(waits: RunTrace['waits'], eventIndex: number): boolean {
     .some(({ ending, endEventIndex }) => ending === 'expired' && endEventIndex === eventIndex);
 }
 
-/** Marks are sorted by event index. */
+/** Returns the notable events at an event index. `notables` must be sorted by event index. */
 function notablesAt(
   notables: readonly NotableEvent[],
   eventIndex: number,
@@ -204,7 +225,10 @@ function listNamedPeers(event: ClusterEvent): readonly Address[] {
   return 'groups' in event ? event.groups.flat() : [];
 }
 
-/** By kind, the words with which the timeline labels an event whose sentence may have others. */
+/**
+ * Maps a kind of event to the words with which the timeline labels it. Search matches these words
+ * too, because the event's description may use different ones.
+ */
 const PICTURE_WORDS: ReadonlyMap<string, string> = new Map([
   ['crash', 'crashed'],
   ['restart', 'restarted'],
@@ -221,7 +245,10 @@ const PICTURE_WORDS: ReadonlyMap<string, string> = new Map([
   ['retry', 'tries again'],
 ]);
 
-/** The text in which words are looked up: the event's sentences, and what the timeline calls it and the messages that it sends. */
+/**
+ * Returns the text in which a query's words are searched for. It has the event's description, and
+ * the timeline's labels for the event and for the messages that it sends.
+ */
 function getSearchedText(
   { summary, eventIndex }: SearchableEvent,
   subjects: readonly Subject[],
@@ -245,11 +272,14 @@ export interface SearchableBranch extends BranchRecords {
 
 /** The matches in the part of the branch searched so far. */
 export interface EventMatches {
-  /** In ascending order. */
+  /** The indexes of the matching events, in ascending order. */
   readonly eventIndexes: readonly number[];
   /** The number of events searched. */
   readonly searched: number;
-  /** What to ask instead, if no event so far has a kind that the query names. */
+  /**
+   * A hint that lists the kinds in this run. It is set if the query names a kind that no event so
+   * far has.
+   */
   readonly hint?: string;
 }
 
@@ -302,11 +332,14 @@ export function createEventSearcher(query: EventQuery, vocabulary: VocabularyNam
   return { goOn: searchMore, matches: getMatches };
 }
 
-/** What the user has typed, ready to be run. The session gets it from *Events*, so that other screens need not download the search. */
+/**
+ * A parsed search query, ready to be run. The *Events* panel creates it and passes it to the
+ * session, so that other screens need not download the search code.
+ */
 export interface EventSearch {
   readonly text: string;
   readonly problem: string | null;
-  /** Null if there is nothing to search for. */
+  /** Creates a searcher for the query, or returns null if there is nothing to search for. */
   start(vocabulary: VocabularyName): ReturnType<typeof createEventSearcher> | null;
 }
 

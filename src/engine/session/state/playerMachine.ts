@@ -2,11 +2,14 @@ import { createMachine, type EventFrom } from 'xstate';
 
 /** How a screen wants its run to be played. */
 export interface PlaybackPolicy {
-  /** Whether the run plays on by itself after the user's action, or waits for Next. */
+  /** Whether playback starts by itself after the user's action, or waits for *Next*. */
   readonly afterAction: 'plays' | 'waits';
-  /** What Play drives: the simulation's clock, or the Next button of a presentation. */
+  /**
+   * What the *Play* button does: it either runs the simulation's clock, or presses a presentation's
+   * *Next* at intervals.
+   */
   readonly playDrives: 'clock' | 'next';
-  /** Whether autoplay gives each stop the time that its caption needs (`leg.ts`). */
+  /** Whether automatic playback slows down so that each caption can be read (see `leg.ts`). */
   readonly pacesStops: boolean;
 }
 
@@ -27,7 +30,7 @@ type Event =
   | { type: 'MOVE_IS_LONG' }
   /** A replay or a long move is complete. */
   | { type: 'ARRIVE' }
-  /** Go to end has finished a run that was not playing. */
+  /** *Go to end* has finished a run that was not playing. */
   | { type: 'FINISH' }
   /** Nothing more will happen until the user acts. */
   | { type: 'REST' }
@@ -38,14 +41,18 @@ type Event =
   /** The user gives up on whatever is running. Unlike PAUSE, this also ends a replay. */
   | { type: 'CANCEL' }
   | { type: 'PAUSE' | 'PLAY' | 'AUTOPLAY' | 'START_SLIDESHOW' | 'RUN_TO_GOAL' }
-  /** Another screen is shown, or Keep sending has ended. The policy is in the context already. */
+  /**
+   * The playback policy has changed, because another screen is shown or *Keep sending* was turned
+   * off. The new policy is already in the context.
+   */
   | { type: 'NEW_POLICY' };
 
 type Guard = { type: 'actionsPlay' | 'actionsWait' | 'playDrivesClock' | 'playDrivesNext' };
 
 /**
- * The mode of playback, on every screen. The machine only decides what may happen. The work of
- * each frame is done by loops that run for as long as the machine stays in their state.
+ * The state machine for the playback mode, which all screens share. It only decides which
+ * transitions are allowed. The per-frame work is done by loops that run for as long as the machine
+ * stays in their state.
  */
 export const playerMachine = createMachine({
   types: {} as { context: { policy: PlaybackPolicy }; events: Event; guards: Guard },
@@ -80,11 +87,13 @@ export const playerMachine = createMachine({
         RUN_TO_GOAL: {},
       },
     },
-    /** The run stands still, although the user has neither paused nor stepped it. */
+    /** Playback is stopped, although the user has neither paused nor stepped. */
     ready: { on: { EXPECT_ACTION: { guard: 'actionsPlay', target: 'resting' } } },
-    /** The user is stepping, so their actions wait too. */
+    /** The user has paused or is stepping, so an action does not start playback either. */
     paused: { on: { MOVE_IS_LONG: 'goingToStop', FINISH: 'ready' } },
-    /** A distant event or slide is being simulated, and is shown on arrival. */
+    /**
+     * The run is being simulated up to a distant event or slide, which is shown once it is reached.
+     */
     goingToStop: { on: { ARRIVE: 'paused' } },
     /** The clock runs at the chosen speed, also while nothing happens. */
     playing: {
@@ -93,11 +102,16 @@ export const playerMachine = createMachine({
         OPEN: { guard: ({ event }) => !event.isLesson },
       },
     },
-    /** The clock skips waits and lingers at milestones, until the run rests. */
+    /** The clock skips waits and slows down at important events, until the run becomes idle. */
     autoplaying: { on: { NEW_POLICY: { guard: 'actionsWait', target: 'paused' } } },
-    /** The user's next action starts autoplay again. */
+    /**
+     * Automatic playback has ended because the run is idle. The user's next action starts it again.
+     */
     resting: { on: { NEW_POLICY: { guard: 'actionsWait', target: 'paused' } } },
-    /** Next is pressed at reading speed. That moves the cursor, and may open a lesson's next run. */
+    /**
+     * A slideshow presses *Next* at reading speed. That moves the cursor and may open a lesson's
+     * next run, so neither of those ends this state.
+     */
     slideshow: {
       on: { NEW_POLICY: { guard: 'playDrivesClock', target: 'paused' }, MOVE: {}, OPEN: {} },
     },
@@ -128,6 +142,6 @@ export type PlayerEvent = EventFrom<typeof playerMachine>;
 export const isClockRunning = (state: PlayerState): boolean =>
   state === 'playing' || state === 'autoplaying' || state === 'runningToGoal';
 
-/** Whether the user's next action will play by itself. */
+/** Whether playback will start or continue by itself after the user's next action. */
 export const isAutoplayOn = (state: PlayerState): boolean =>
   state === 'autoplaying' || state === 'resting';

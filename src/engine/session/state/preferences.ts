@@ -1,19 +1,25 @@
 import { VOCABULARIES, type VocabularyName } from '#protocols/shared/vocabulary';
 
-/** Saved between visits. */
+/** The user's preferences, which are saved between visits. */
 export interface Preferences {
   readonly theme: 'system' | 'light' | 'dark' | 'projector';
-  /** The vocabulary for promised, accepted, chosen, decided and applied. */
+  /**
+   * Which set of terms the UI uses for promised, accepted, chosen, decided and applied: the papers'
+   * or that of DSLabs.
+   */
   readonly words: VocabularyName;
-  /** Single-letter shortcuts. WCAG 2.1.4 requires a way to turn them off. */
+  /**
+   * Whether single-letter keyboard shortcuts are enabled. WCAG 2.1.4 requires a way to turn them
+   * off.
+   */
   readonly letterKeys: boolean;
-  /** Shows the log row of chosen values, which no server can see. */
+  /** Whether the log diagram has a row of chosen values, which no single server can see. */
   readonly observer: boolean;
-  /** Shows marks for replicas polling Status. */
+  /** Whether the diagrams show a marker when a replica polls Status. */
   readonly polls: boolean;
   /** How heartbeats and their replies are drawn. They are numerous and rarely matter. */
   readonly heartbeats: 'full' | 'faded' | 'hidden';
-  /** Lessons stop for all questions, not only the starred ones. */
+  /** Whether lessons ask all their questions, and not only the starred ones. */
   readonly quizMe: boolean;
 }
 
@@ -27,20 +33,26 @@ export const DEFAULT_PREFERENCES: Preferences = {
   quizMe: false,
 };
 
-/** Unavailable or full storage is never an error. */
+/**
+ * Loads and saves the user's preferences. Storage that is unavailable or full is never treated as
+ * an error.
+ */
 export interface PreferenceStorage {
   load(): Partial<Preferences>;
   /**
-   * Saved preferences that are not understood, because they are damaged or from a later version.
+   * Returns the names of saved preferences that cannot be understood, because they are damaged or
+   * from a later version.
    */
   getInvalidNames?(): readonly string[];
   save(preferences: Preferences): void;
 }
 
-/** Earlier releases saved these. They are ignored without a warning. */
+/**
+ * The names of preferences that only earlier releases saved. They are ignored without a warning.
+ */
 export const RETIRED_PREFERENCES: readonly string[] = ['legends'];
 
-/** For preferences that are not booleans. */
+/** The valid values of each preference that is not a boolean. */
 const ALLOWED_VALUES: Readonly<Record<string, readonly unknown[]>> = {
   theme: ['system', 'light', 'dark', 'projector'],
   words: Object.keys(VOCABULARIES),

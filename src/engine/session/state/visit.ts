@@ -3,7 +3,10 @@
 import { findSlotDecision } from '../../narration/facts/slots/firstDecisions.ts';
 import type { SessionState } from './state.ts';
 
-/** Whether a click on this slot goes to its round. During a visit, that may lie ahead. */
+/**
+ * Whether clicking this slot can jump to the round that decided it. The decision must be at or
+ * before the cursor, unless the user has already jumped back temporarily.
+ */
 export function canVisitSlot(
   { trace, eventIndex, visitOrigin }: SessionState,
   slot: number,
@@ -12,7 +15,10 @@ export function canVisitSlot(
   return decision !== undefined && (decision.eventIndex <= eventIndex || visitOrigin !== null);
 }
 
-/** A visit ends once the run is another, or the user has come back by themselves. */
+/**
+ * Whether a state change ends a temporary jump to an earlier point. It ends if the run or branch
+ * changes, or if the user moves forward to the point from which they jumped.
+ */
 export function endsVisit(now: SessionState, before: SessionState): boolean {
   if (!now.visitOrigin) return false;
   const isOtherRun =

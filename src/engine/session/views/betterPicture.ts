@@ -3,9 +3,9 @@ import { isBeTheNetwork, isExperiment, isPuzzle } from '../../scenario/runKinds.
 import type { SessionState } from '../state/state.ts';
 
 /**
- * The view that would show the latest requests better than *Messages* does, or null. It is *Ballots*
- * if two servers compete for the caption's slot, and *Instances* if requests overlap. The page only
- * offers this view, and never switches to it.
+ * Returns the timeline view that would show the latest requests better than *Messages* does, or
+ * null. It is *Ballots* if two servers compete for the caption's slot, and *Instances* if requests
+ * overlap. The page only offers this view, and never switches to it by itself.
  */
 export function findBetterPicture(state: SessionState): 'ballots' | 'instances' | null {
   const { scenario, lesson, keepsSending } = state;

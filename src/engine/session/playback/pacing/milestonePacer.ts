@@ -16,15 +16,33 @@ import { isPassedInBacklog, turnsToNextRequest } from './backlog.ts';
 import { ROUND_MS } from './leg.ts';
 import type { LegPlayer, Way } from './legPlayer.ts';
 
-/** Follows the milestones that autoplay passes, and finds the way to the next. */
+/**
+ * Tracks the milestones (events that get their own caption) that automatic playback passes, and
+ * paces the playback up to the next one.
+ */
 export interface MilestonePacer {
-  /** `routine` stands for the milestones that are passed in a backlog (`backlog.ts`). */
+  /**
+   * Returns the latest milestone (an event that gets its own caption), or null. It returns
+   * 'routine' while playback skips the captions of a request that has others queued behind it (see
+   * `backlog.ts`).
+   */
   getLatest(): Milestone | 'routine' | null;
-  /** @param shown what the caption describes so far. The latest milestone keeps the time it has left. */
+  /**
+   * Restarts tracking at the cursor. If the caption still describes the latest milestone, it keeps
+   * its remaining reading time.
+   * @param shown what the caption currently describes
+   */
   reset(shown: CaptionTopic): void;
-  /** Must be called after each event. Returns whether it completes a milestone, or repeats one. */
+  /**
+   * Call this after each event. Returns the milestone (an event that gets its own caption) that the
+   * event completes, 'repeat' if it only repeats an earlier one, or null.
+   */
   noteEvent(): ReturnType<MilestoneFinder>;
-  /** The virtual time that a frame reaches: null to stand still, and undefined if no stop is ahead. */
+  /**
+   * Returns the virtual time to advance to in this frame. Returns null if the clock should not
+   * advance, and undefined if there is no further stop (a point at which the caption changes) to
+   * travel to.
+   */
   travel(now: Micros, elapsedMs: number, speed: number): Micros | null | undefined;
 }
 
@@ -55,13 +73,15 @@ export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): 
     const way: BranchStep[] = [];
     for (const step of branch.stepsAfter(branch.eventIndex)) {
       way.push(step);
-      // An answer has no stop of its own before the run rests.
+      // A client's last reply has no stop of its own before the run becomes idle, so it ends the
+      // way here.
       const isLastAnswer = !stop.milestone && isAnswer(step);
       if (step.eventIndex === stop.step.eventIndex || isLastAnswer || isScriptedFault(step)) break;
     }
     if (latest === 'routine') return { steps: way, maxTravelMs: ROUND_MS };
     if (isToldByComingCaption(branch)) return { steps: way, keepsCaption: true };
-    // An answer's caption is the outcome already, so it can be read at rest.
+    // The caption for a reply already states the outcome, so it can be read after playback has
+    // ended.
     const showsOutcome = !stop.milestone && hasPart(latest, 'answered');
     return { steps: way, keepsCaption: showsOutcome };
   }
@@ -104,7 +124,11 @@ export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): 
   };
 }
 
-/** Whether the way ahead is shown under the caption of the stop that it leads to. */
+/**
+ * Whether the upcoming events are shown with the script's next caption already on screen. This is
+ * so in an experiment that pauses only at its captions, as long as the user has not left its
+ * script.
+ */
 const isToldByComingCaption = ({ run, hasLeftLesson, eventIndex }: Branch): boolean =>
   stopsOnlyAtCaptions(run.scenario) && !hasLeftLesson(eventIndex);
 
@@ -113,6 +137,9 @@ const isAnswer = ({ outcome }: BranchStep): boolean =>
 
 const FAULTS: readonly string[] = ['crash', 'pause', 'partition', 'cut'];
 
-/** An experiment's fault has no stop of its own, and would make the caption before it untrue. */
+/**
+ * Whether the step is a crash, pause, partition or cut that an experiment's script makes. Such a
+ * fault has no caption of its own, and would make the previous caption untrue.
+ */
 const isScriptedFault = ({ experiment, event }: BranchStep): boolean =>
   experiment !== null && FAULTS.includes(event.type);

@@ -6,10 +6,16 @@ import type { SessionState } from '../../state/state.ts';
 type PacedState = Pick<SessionState, 'speed' | 'lesson' | 'scenario'>;
 
 interface PaceOptions {
-  /** The screen's policy. */
+  /**
+   * Whether the current screen's playback policy slows playback down so that each caption can be
+   * read.
+   */
   readonly pacesStops: boolean;
   readonly isAtScriptCaption: boolean;
-  /** The user plays on after an experiment that ends early. */
+  /**
+   * Whether the user has continued playing past the last caption of an experiment that normally
+   * ends there.
+   */
   readonly isPastScript: boolean;
 }
 
@@ -17,28 +23,36 @@ interface PaceOptions {
 export const isNarrated = ({ lesson }: PacedState): boolean =>
   lesson.slides > 0 && lesson.leftAtSlide === null;
 
-/** Whether an experiment follows its script, at a speed that the user has not raised. */
+/**
+ * Whether an experiment (a demonstration that plays by itself) is following its script, at a speed
+ * that the user has not raised.
+ */
 export const playsExperiment = ({ scenario, lesson, speed }: PacedState): boolean =>
   isExperiment(scenario) &&
   lesson.leftAtSlide === null &&
   speed <= (scenario.playback?.speed ?? SANDBOX_SPEED);
 
-/** At a speed that the user has raised, no stop waits for its reader. */
+/**
+ * Whether playback should slow down so that the current caption can be read. If the user has raised
+ * the speed, it does so only for a script's own captions.
+ */
 export function waitsForReader(
   state: PacedState,
   { pacesStops, isAtScriptCaption, isPastScript }: PaceOptions,
 ): boolean {
   const { speed, lesson } = state;
   if (!isNarrated(state) || isPastScript) return pacesStops && speed <= SANDBOX_SPEED;
-  // The last caption stays at rest, so nothing waits for it.
+  // The last caption stays on screen after playback ends, so there is no need to wait for it.
   if (lesson.slide === lesson.slides - 1) return false;
-  // A script's own captions are what it is played for, at any speed and on any screen.
+  // A script's own captions are the reason for playing it, so they wait at any speed and on any
+  // screen.
   return isAtScriptCaption || (pacesStops && playsExperiment(state));
 }
 
 /**
- * The speed by which a diagram decides whether its motion can be followed; 0 while the clock stands.
- * A bug's run has a higher speed of its own, but its captions slow it to the pace of any experiment.
+ * Returns the playback speed that the user perceives, or 0 while the clock is stopped. Diagrams use
+ * it to decide whether their motion is slow enough to follow. A bug's demonstration has a higher
+ * nominal speed, but its captions slow it to the sandbox's default.
  */
 export function getApparentSpeed(state: SessionState): number {
   const { player, speed } = state;

@@ -1,28 +1,42 @@
 import type { Micros } from '#simulator/time';
 import type { CaptionTopic } from '../../state/state.ts';
 
-/** The real time of one frame. */
+/**
+ * The duration of one frame in real milliseconds, as it counts for reading a caption and for moving
+ * messages.
+ */
 export interface FrameTime {
   readonly readingMs: number;
-  /** It is less while the user aims or points at a message. */
+  /**
+   * The time by which messages advance in this frame. It is less than `readingMs` while the user
+   * aims at or hovers over a message.
+   */
   readonly travelMs: number;
   readonly isPointing: boolean;
 }
 
-/** Takes autoplay from one stop to the next. */
+/** Controls the pace of automatic playback from one caption to the next. */
 export interface Pacer {
   /**
-   * Must be called when the run has changed other than by playing on.
-   * @param goesOn whether to go on through garbage collection and futile retries, instead of resting before them
+   * Call this whenever the run or the cursor has changed other than through playback.
+   * @param goesOn whether to continue through garbage collection and futile retries, instead of
+   *   ending playback before them
    */
   reset(goesOn?: boolean): void;
-  /** The virtual time that the frame advances to; null to stand still. */
+  /**
+   * Returns the virtual time to advance to in this frame, or null if the clock should not advance.
+   */
   getTarget(now: Micros, frame: FrameTime): Micros | null;
-  /** Must be called after each event. Returns whether the frame must end with it. */
+  /** Call this after each event. Returns true if no further events may be played in this frame. */
   noteEvent(): boolean;
-  /** What the caption describes. Null before the first stop. */
+  /**
+   * Returns what the caption should describe, or null if playback has not reached a caption yet.
+   */
   getTopic(): CaptionTopic | null;
-  /** Whether the cluster is idle and the caption may give way to the outcome. */
+  /**
+   * Whether playback can end: the cluster is idle, and the current caption may be replaced by the
+   * run's outcome.
+   */
   isOver(): boolean;
   isIdle(): boolean;
 }
