@@ -36,7 +36,7 @@ function learn(_learner: LearnerContext, { from, ballot, value }: DecidedEvent):
   return { value, outbox: [explainRule('learner.learn', { from, ballot, value })] };
 }
 
-/** A decision is final, so hearing it again changes nothing. */
+/** Handles a repeated decision. A decision is final, so hearing it again changes nothing. */
 function hearAgain(state: LearnerContext, { from, ballot }: DecidedEvent): Update {
   return { outbox: [explainRule('learner.hearAgain', { from, ballot, value: state.value })] };
 }

@@ -26,7 +26,10 @@ export type BasicRoleMessage =
       /** Zero-based attempt number if an ack is wanted; absent if the message is sent only once. */
       readonly attempt?: number;
     }
-  /** Acknowledges that attempt: the sender knows the decision. */
+  /**
+   * Acknowledges one attempt at sending `decided`, which shows that the sender of the ack knows the
+   * decision.
+   */
   | { readonly kind: 'ack'; readonly ballot: Ballot; readonly attempt: number };
 
 /**
@@ -35,7 +38,10 @@ export type BasicRoleMessage =
 export interface BasicMessageHeader {
   readonly seq: number;
   readonly done: number;
-  /** All servers are known to be done up to here. Absent if servers report only their own Done. */
+  /**
+   * The instance up to which the sender knows all servers to be done. It is absent if servers
+   * report only their own Done.
+   */
   readonly allDone?: number;
 }
 
@@ -56,14 +62,17 @@ export const BASIC_MESSAGE_KINDS: readonly BasicMessageKind[] = [
 const REPLIES: ReadonlySet<BasicMessageKind> = new Set(['promise', 'accepted', 'reject', 'ack']);
 
 /**
- * Replies travel back on the RPC that requested them. Every other message is a request, which is
- * what the lab counts.
+ * Whether the message is a reply, which travels back on the RPC that requested it. Every other
+ * message is a request, and only requests count as RPCs in the MIT lab.
  */
 export function isBasicReply(message: BasicMessage): boolean {
   return REPLIES.has(message.kind);
 }
 
-/** Equal only for two sends of the same message. Keys the message's random delay and loss. */
+/**
+ * Returns a number that is equal only for two sends of the same message. The message's random delay
+ * and loss are derived from it.
+ */
 export function getBasicMessageIdentity(message: BasicMessage): number {
   return keyedHash(
     BASIC_MESSAGE_KINDS.indexOf(message.kind),

@@ -23,7 +23,10 @@ export interface PeerRules {
   /** Max after receiving a message about this instance. */
   maxAfterHearing(peer: Peer, seq: number): number;
   learnerAfterPrepare(learner: LearnerState): LearnerState;
-  /** How a promise in this instance affects other instances. */
+  /**
+   * Returns the peer after a step in instance `seq` has affected its other instances. Only a bug
+   * changes them.
+   */
   updateOtherInstances(peer: Peer, seq: number): Peer;
   /** Whether messages about this instance are rejected. */
   rejectsInstance(peer: Peer, seq: number): boolean;
@@ -48,25 +51,39 @@ export interface PeerRules {
 export const PEER_RULES: PeerRules = {
   initialDone: () => -1,
 
-  /** Done values only grow, and an old message may arrive late. */
+  /**
+   * A received Done replaces the known one only if it is higher, because Done values only grow and
+   * an old message may arrive late.
+   */
   replacesDone: (known, heard) => heard > known,
 
-  /** One more than the minimum, including crashed and silent servers. */
+  /** Min is one more than the lowest Done of all servers, including crashed and silent ones. */
   minOf: (done) => 1 + Math.min(...done),
 
-  /** Min, because others may still need instances that only this server is done with. */
+  /**
+   * Instances are kept from Min on, because other servers may still need instances that only this
+   * server is done with.
+   */
   firstRetainedInstance: ({ min }) => min,
 
   /** Garbage collection does not lower Max. */
   maxAfterForgetting: ({ max }) => max,
 
-  /** Any instance mentioned in a message has been started by some server. */
+  /**
+   * Max rises to any instance that a message mentions, because some server has started that
+   * instance.
+   */
   maxAfterHearing: ({ max }, seq) => Math.max(max, seq),
 
-  /** Unchanged: a decision is final, and a higher ballot can only repeat it. */
+  /**
+   * A prepare leaves the learner unchanged, because a decision is final and a higher ballot can
+   * only repeat it.
+   */
   learnerAfterPrepare: (learner) => learner,
 
-  /** No effect: each instance has its own acceptor. */
+  /**
+   * A step in one instance has no effect on the others, because each instance has its own acceptor.
+   */
   updateOtherInstances: (peer) => peer,
 
   rejectsInstance: ({ min }, seq) => seq < min,
@@ -75,18 +92,24 @@ export const PEER_RULES: PeerRules = {
   doneToSend: (peer) => getOwnDone(peer),
 
   /**
-   * The lab's basic rule: each server reports only its own Done, so one that hears from only one
-   * other server never garbage-collects.
+   * By default the lowest Done of all servers is not sent. As in the MIT lab, each server reports
+   * only its own Done, so a server that hears from only one other server never garbage-collects.
    */
   doneOfAll: () => null,
 
-  /** A round in a decided instance could only repeat the decision. */
+  /**
+   * Start begins a round only in an undecided instance, because a round in a decided one could only
+   * repeat the decision.
+   */
   mayStart: ({ learner }) => learner.context.value === null,
 
-  /** Instances are independent of each other. */
+  /** A proposer may always send, because instances are independent of each other. */
   maySend: () => true,
 
-  /** Messages to oneself are never lost, even on a deaf server. */
+  /**
+   * A server's messages to itself are function calls, so they are never lost, even if the server
+   * cannot receive from the network.
+   */
   isLocalCall: ({ self }, to) => to === self,
 
   readReply(from, reply) {

@@ -15,12 +15,16 @@ import type {
 import { explainRule } from './ruleFacts.ts';
 
 /**
- * Resending state is kept only in memory. If the proposer crashes, a server that missed the
- * decision must learn it through its own Start.
+ * The result of an action that resends a decision. The state for resending is kept only in memory,
+ * so if the proposer crashes, a server that missed the decision must learn it through its own
+ * Start.
  */
 type Update = Partial<ProposerContext> & Outbox<BasicRoleMessage>;
 
-/** Empty if no acknowledgements are wanted. */
+/**
+ * Returns the servers that have not yet acknowledged the proposer's decision. The list is empty if
+ * no acknowledgements are wanted.
+ */
 export function getUnackedServers({
   self,
   servers,
@@ -31,7 +35,8 @@ export function getUnackedServers({
 }
 
 /**
- * Resends only to servers that have not acknowledged. A server whose ack was lost sends it again.
+ * Resends the decision to the servers that have not acknowledged it. A server whose ack was lost
+ * sends the ack again.
  */
 export function resendDecision(
   proposer: ProposerContext,
@@ -57,7 +62,7 @@ export function resendDecision(
   };
 }
 
-/** The last ack cancels the timer. */
+/** Records a server's acknowledgement of the decision. The last one cancels the resend timer. */
 export function recordAck(proposer: ProposerContext, { from }: AnsweredEvent): Update {
   const { answered, attempt } = proposer.announcement as Announcement;
   const announcement = { answered: [...answered, from], attempt };

@@ -41,7 +41,10 @@ export type BasicRuleFacts = {
   'library.done': { seq: number; before: number };
   'library.hearDone': Heard;
   'library.hearAllDone': Heard;
-  /** The first instance kept, before and now. With a bug, it can be above Min. */
+  /**
+   * The peer garbage-collects. `before` and `min` are the first instance that it kept before and
+   * that it keeps now. `isEarly` means that a bug has put that instance above Min.
+   */
   'library.forget': { before: number; min: number; isEarly?: boolean };
 };
 

@@ -23,7 +23,10 @@ export const BASIC_RULES: BasicRules = {
  */
 const PROPAGATE_ALL_DONE: Partial<PeerRules> = { doneOfAll: ({ done }) => Math.min(...done) };
 
-/** A one-server cluster needs no acknowledgements. */
+/**
+ * The rules for resending a decision until every server has acknowledged it. A one-server cluster
+ * needs no acknowledgements.
+ */
 const UNTIL_ANSWERED: Partial<ProposerRules> = {
   wantsAcks: ({ servers }) => servers.length > 1,
 };

@@ -1,8 +1,9 @@
 import type { Edition } from '../shared/edition.ts';
 import type { LeaderRules } from './proposingRules.ts';
 
-// How earlier editions depart from the rules of the latest. Stored runs replay with them. A
-// transition that exists only in some editions says so in its `meta`.
+// This file has the rules in which earlier editions (versions of the protocol's behaviour) differ
+// from the latest. Saved runs are replayed with their own edition's rules. A transition that exists
+// only in some editions says so in its `meta`.
 
 const BEFORE_EDITION_3: Partial<LeaderRules> = {
   // A leader keeps its ballot however few servers answer it.
@@ -21,8 +22,9 @@ export function getLeaderOverrides(edition: Edition): Partial<LeaderRules> {
 }
 
 /**
- * Further overrides while a bug is enabled. In edition 1 the leader then announces every executed
- * slot, even one in which it proposed another value.
+ * Returns the leader rules that an earlier edition (version of the protocol) also overrides while a
+ * bug is enabled. In edition 1, the leader then announces every executed slot, even one in which it
+ * proposed another value.
  */
 export function getLeaderOverridesWithBugs(edition: Edition): Partial<LeaderRules> {
   return edition < 2 ? { decidedUpTo: (_leader, { executed }) => executed } : {};

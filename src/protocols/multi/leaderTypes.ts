@@ -26,12 +26,18 @@ export interface LeaderProposal {
    */
   readonly reported: Ballot | null;
   readonly votes: readonly Address[];
-  /** Number of P2A sends so far, and the heartbeat number at the latest. */
+  /**
+   * How often the P2A has been sent. `sentAtBeat` is the leader's heartbeat count at the latest
+   * send.
+   */
   readonly attempts: number;
   readonly sentAtBeat: number;
 }
 
-/** Used in every state: follower, candidate and leader. */
+/**
+ * The context of a server's leader role, whether it is currently a follower, a candidate or the
+ * leader.
+ */
 export interface LeaderContext {
   readonly self: Address;
   readonly servers: readonly Address[];
@@ -48,7 +54,7 @@ export interface LeaderContext {
    */
   readonly heard: boolean;
   readonly misses: number;
-  /** Consecutive preemptions. */
+  /** How many times in a row the server has been preempted. */
   readonly preempted: number;
   /** Number of P1A sends for the current ballot. */
   readonly attempts: number;
@@ -62,7 +68,10 @@ export interface LeaderContext {
   readonly executedBy: readonly number[];
   /** The latest pre-vote, under the pre-vote policy. */
   readonly inquiry?: PreVoteRound;
-  /** While it checks for a quorum: the other servers that answered this leader since it last counted a majority. */
+  /**
+   * The other servers that have answered this leader since it last counted a majority. It is set
+   * only if the leader checks that it still has a quorum.
+   */
   readonly answered?: readonly Address[];
 }
 

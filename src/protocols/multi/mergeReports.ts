@@ -12,7 +12,7 @@ export interface OpenSlot extends LogEntry {
 }
 
 export interface MergedReports {
-  /** Reported as decided, but not yet known locally. */
+  /** The entries that a promise reported as decided, but that the new leader did not know yet. */
   readonly known: readonly LogEntry[];
   readonly open: readonly OpenSlot[];
   /** The last slot with any vote or decision. */
@@ -22,7 +22,7 @@ export interface MergedReports {
 /** The decisions a new leader makes when merging its phase 1 reports. Bugs override them. */
 export interface MergeRules {
   firstSlotToMerge(reports: readonly PromiseReport[], log: LearnerContext): number;
-  /** The value that any report knows to be chosen. */
+  /** Returns the slot's value if any promise reports it as decided. */
   chosenIn(reports: readonly PromiseReport[], slot: number): Value | undefined;
   /** The vote whose value must be proposed; null if the leader is free to choose. */
   voteToKeep(reports: readonly PromiseReport[], slot: number): Vote | null;

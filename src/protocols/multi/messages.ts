@@ -5,10 +5,10 @@ import type { Value } from '../shared/value.ts';
 import type { Vote } from '../shared/vote.ts';
 
 /**
- * Messages between Multi-Paxos servers (PMMC's p1a to p2b with all roles merged; DSLabs lab 3). A
+ * A message between Multi-Paxos servers (PMMC's p1a to p2b with all roles merged; DSLabs lab 3). A
  * reply's `ballot` is that of its request, and `promised` is the ballot its acceptor has adopted.
- * With only the latter, a late rejection would look like a vote: see the bug `late-rejections`.
- * `attempt` and `beat` give each resend its own random delay and loss.
+ * If a reply had only `promised`, a late rejection would look like a vote: see the bug
+ * `late-rejections`. `attempt` and `beat` give each resend its own random delay and loss.
  */
 export type MultiMessage =
   P1A | P1B | P2A | P2B | Heartbeat | HeartbeatReply | DecisionMessage | PreVote | PreVoteReply;
@@ -20,7 +20,10 @@ export interface P1A {
   readonly attempt: number;
 }
 
-/** A promise if `promised` equals `ballot`. Otherwise a rejection, which reports no votes. */
+/**
+ * The reply to a P1A. It is a promise if `promised` equals `ballot`. Otherwise it is a rejection,
+ * which reports no votes.
+ */
 export interface P1B {
   readonly kind: 'p1b';
   readonly ballot: Ballot;
@@ -29,7 +32,7 @@ export interface P1B {
   readonly accepted: IntMap<Vote>;
   /** The server's decisions in all slots not garbage-collected. */
   readonly decided: IntMap<Value>;
-  /** Slots up to here were executed by every server and are garbage-collected. */
+  /** The slot up to which every server has executed, and the sender has garbage-collected. */
   readonly cleared: number;
   readonly attempt: number;
 }
@@ -45,7 +48,7 @@ export interface P2A extends WithAttachedLog {
   readonly ballot: Ballot;
   readonly slot: number;
   readonly value: Value;
-  /** Every slot up to here is decided. */
+  /** The slot up to which the leader announces all slots as decided. */
   readonly decidedUpTo: number;
   readonly attempt: number;
 }
@@ -65,7 +68,7 @@ export interface Heartbeat {
   readonly kind: 'heartbeat';
   readonly ballot: Ballot;
   readonly decidedUpTo: number;
-  /** Every server has executed up to here. */
+  /** The slot up to which every server has executed, so that the receiver may garbage-collect. */
   readonly cleared: number;
   readonly beat: number;
 }
@@ -76,7 +79,10 @@ export interface HeartbeatReply {
   readonly promised: Ballot | null;
   /** The sender's last executed slot; 0 for none. */
   readonly executed: number;
-  /** Echoed from the heartbeat. If `executed` is lower, the sender is missing a decision. */
+  /**
+   * The heartbeat's `decidedUpTo`, echoed back. If `executed` is lower, the sender is missing a
+   * decision.
+   */
   readonly decidedUpTo: number;
   readonly beat: number;
 }
@@ -103,7 +109,7 @@ export interface PreVote {
 export interface PreVoteReply {
   readonly kind: 'pre-vote-reply';
   readonly ballot: Ballot;
-  /** The sender is the leader or has recently heard from one. */
+  /** Whether the sender is the leader or has recently heard from one. */
   readonly isLed: boolean;
   /** The highest ballot the sender has seen. */
   readonly seen: Ballot | null;
@@ -149,8 +155,8 @@ export function getMultiMessageSlots(
 }
 
 /**
- * A reply may mention a higher ballot than its request. A pre-vote's ballot is only tentative and
- * does not count.
+ * Returns the highest ballot that a message mentions, which in a reply may be higher than its
+ * request's. A pre-vote's ballot is only tentative and does not count.
  */
 export function getHighestBallot(message: MultiMessage): Ballot | null {
   if (message.kind === 'pre-vote') return null;
@@ -158,7 +164,10 @@ export function getHighestBallot(message: MultiMessage): Ballot | null {
   return ('promised' in message ? message.promised : null) ?? message.ballot;
 }
 
-/** Equal only for two sends of the same message. Keys the message's random delay and loss. */
+/**
+ * Returns a number that is equal only for two sends of the same message. The message's random delay
+ * and loss are derived from it.
+ */
 export function getMultiMessageIdentity(message: MultiMessage): number {
   const { kind, ballot } = message;
   const [first, last] = getMultiMessageSlots(message) ?? [0, 0];

@@ -44,7 +44,10 @@ import {
 export interface MultiCall {
   readonly type: 'propose';
   readonly value: Value;
-  /** A clerk's request. Its text is unique, and repeats only when the clerk retries. */
+  /**
+   * Whether the command is a clerk's request. A request's text is unique, and repeats only when the
+   * clerk retries.
+   */
   readonly isRequest?: boolean;
 }
 
@@ -167,7 +170,10 @@ function deliver(router: Router, { from, roleMessage }: RoleDelivery<MultiRoleMe
   }
 }
 
-/** Vote first, because announced decisions are looked up among the votes. */
+/**
+ * Handles a P2A. The acceptor votes first, because the learner looks up the values of announced
+ * decisions among the votes.
+ */
 function receiveP2A(router: Router, from: Address, message: MultiMessageOfKind<'p2a'>): void {
   runAcceptor(router, { type: 'P2A', from, ...message });
   learnUpTo(router, from, message);
@@ -199,7 +205,7 @@ function learnUpTo(
   runLearner(router, { type: 'DECIDED_UP_TO', from, ballot, upTo, votes });
 }
 
-/** Every role drops the slots that all servers have executed. */
+/** Makes every role drop the slots up to `bound`, which all servers have executed. */
 function garbageCollect(router: Router, bound: number): void {
   const { cleared } = router.server.learner.context;
   if (bound <= cleared) return;
@@ -225,7 +231,10 @@ function attachLog(step: MultiStep): MultiStep {
   return { ...step, effects };
 }
 
-/** A decision holds in every ballot, so the log of a rejected or late message is merged too. */
+/**
+ * Learns the decisions in the log attached to a P2A or P2B. A decision holds in every ballot, so
+ * the log of a rejected or late message is merged too.
+ */
 function mergeLog(router: Router, from: Address, decided: IntMap<Value>): void {
   // Skipping the executed slots keeps the cost independent of the log's length.
   const slots = keysFrom(decided, router.server.learner.context.executed + 1);
@@ -245,7 +254,7 @@ function runLearner(router: Router, event: LearnerEvent): void {
   applyRoleStep(router, 'learner', step);
 }
 
-/** Passes the learner's log along with the event. */
+/** Steps the leader role with an event, passing the learner's log along with it. */
 function runLeader(router: Router, event: WithoutLog<LeaderEvent>): void {
   const log = router.server.learner.context;
   const step = router.roles.leader.step(router.server.leader, { log, ...event } as LeaderEvent);

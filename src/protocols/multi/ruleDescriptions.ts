@@ -20,8 +20,9 @@ import {
 import type { ElectionReason, MultiRuleFacts } from './ruleFacts.ts';
 
 /**
- * All English descriptions of Multi-Paxos rules. They keep these terms distinct: accepted (one
- * acceptor voted), chosen (a global fact), decided (known to one server) and executed.
+ * The id of a rule of Multi-Paxos. This file has an English description for each. The descriptions
+ * keep these terms distinct: accepted (one acceptor voted), chosen (a global fact), decided (known
+ * to one server) and executed.
  */
 
 export type MultiRuleId = keyof MultiRuleFacts;
@@ -90,7 +91,10 @@ const follow: SentenceFor<'leader.follow'> = ({ ballot: higher, from }, me) => {
   return phrase`${me} now treats ${formatServer(owner)} as the leader: ${formatBallot(higher)} is the highest ballot it has seen${detail}.`;
 };
 
-/** Mentions log progress only once something is decided. */
+/**
+ * Describes a leader sending a heartbeat. It mentions the log's progress only once something is
+ * decided.
+ */
 const describeHeartbeat: SentenceFor<'leader.beat'> = ({ decidedUpTo, cleared }, me) => {
   if (decidedUpTo === 0) return phrase`${me} sends a heartbeat: it is alive.`;
   const says = phrase`${me}’s heartbeat says that the log is decided`;

@@ -8,7 +8,10 @@ import type { Vote } from '../shared/vote.ts';
 export type ElectionReason = 'alone' | 'silence' | 'preempted' | 'pause over' | 'unled';
 
 type OwnBallot = { ballot: Ballot | null };
-/** `promised` is the sender's ballot, `present` the leader's own, and `seen` the highest it knows. */
+/**
+ * The facts about a reply that the leader ignores. `promised` is the sender's ballot, `present` is
+ * the leader's own, and `seen` is the highest that the leader knows.
+ */
 type Ignored = Received & Record<'promised' | 'present' | 'seen', Ballot | null>;
 type P2BFacts = { slot: number; accepted: boolean };
 
@@ -17,7 +20,10 @@ export type MultiRuleFacts = {
   'acceptor.adopt': Received & { before: Ballot | null; votes: number };
   'acceptor.promiseAgain': Received;
   'acceptor.refuseP1A': Received & { promised: Ballot };
-  /** `stored` is the value of the vote that it now holds, which only a bug makes differ from `value`. */
+  /**
+   * An acceptor votes. `stored` is the value of the vote that it now holds, which differs from
+   * `value` only with a bug.
+   */
   'acceptor.vote': Received & SlotValue & { before: Vote | null; stored: Value };
   'acceptor.refuseP2A': Received & SlotValue & { promised: Ballot | null };
   'acceptor.ignoreCleared': Received & { slot: number; cleared: number };
@@ -45,7 +51,10 @@ export type MultiRuleFacts = {
   'leader.sendP1A': OwnBallot & { to: Address; promised: Ballot | null };
   'leader.beat': OwnBallot & { decidedUpTo: number; cleared: number };
   'leader.resend': OwnBallot & { slots: readonly number[] };
-  /** `known` is the most that the sender had reported before. */
+  /**
+   * The leader records a follower's last executed slot. `known` is the highest slot that the
+   * follower had reported before.
+   */
   'leader.noteExecuted': { from: Address } & Record<
     'executed' | 'known' | 'bound' | 'cleared',
     number

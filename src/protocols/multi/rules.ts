@@ -7,8 +7,8 @@ import { type DurableMultiServer, type MultiServer, toDurableMultiServer } from 
 import type { MultiSettings } from './settings.ts';
 
 /**
- * All decisions that a Multi-Paxos server's correctness depends on, by role. Its machines are built
- * from them.
+ * All decisions that a Multi-Paxos server's correctness depends on, by role. The server's state
+ * machines are built from these rules.
  */
 export interface MultiRules {
   readonly acceptor: AcceptorRules;

@@ -6,7 +6,8 @@ import { HEARTBEAT_CHECK_TIMER } from './settings.ts';
 
 export const listMultiRulesRun: ListRulesRun<MultiServer> = (step) => {
   const { reported, trigger, getStateBefore } = step;
-  // The listing's store drops a follower's request itself, which the code leaves to the leader's machine.
+  // In the pseudocode, the key/value service drops a follower's request itself, whereas the code
+  // leaves that to the leader's machine.
   if (trigger === 'request')
     return reported.map((one) =>
       one.rule === 'leader.dropRequest' ? { ...one, rule: 'service.dropRequest' } : one,

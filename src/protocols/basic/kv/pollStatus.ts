@@ -2,12 +2,15 @@ import type { Value } from '../../shared/value.ts';
 import type { Peer } from '../index.ts';
 import type { PollResult, ReplicaRules } from './replicaRules.ts';
 
-/** Limits one poll, since an instance may have been started far ahead. */
+/**
+ * The number of undecided instances after which one poll of Status stops. A limit is needed because
+ * an instance may have been started far ahead.
+ */
 const MAX_UNDECIDED = 1000;
 
 /**
- * Reads Status for every taken instance that is not applied yet. Sends no messages. As in the MIT
- * lab, this is the only way in which a replica learns of decisions.
+ * Reads Status for every instance that is in use but not applied yet, without sending any message.
+ * As in the MIT lab, this is the only way in which a replica learns of decisions.
  */
 export function pollStatus(rules: ReplicaRules, peer: Peer, applied: number): PollResult {
   const decided: Value[] = [];

@@ -19,7 +19,7 @@ import type { PaxosInstance, Peer } from '../index.ts';
 export interface PendingRequest {
   readonly operation: KvOperation;
   readonly seq: number;
-  /** The client's latest attempt, which the reply will carry. */
+  /** The number of the client's latest attempt at this request, which the reply will carry. */
   readonly attempt: number;
 }
 
@@ -39,13 +39,13 @@ export interface ReplicaContext extends KvState {
 
 /** The instances known to be in use. */
 export interface TakenInstances {
-  /** All instances up to this one are taken. */
+  /** The instance up to which all instances count as in use. */
   readonly max: number;
-  /** Individual taken instances above `max`, ascending. */
+  /** The individual instances above `max` that are in use, in ascending order. */
   readonly beyond?: readonly number[];
 }
 
-/** The Status of every taken instance after `applied`. */
+/** The result of calling Status for every instance in use that the replica has not applied yet. */
 export interface PollResult extends TakenInstances {
   /** Decided values from `applied + 1` on, without a gap. */
   readonly decided: readonly Value[];
@@ -92,7 +92,7 @@ export interface ReplicaRules {
   entryAt(peer: Peer, seq: number): Value | null;
   /** The instances that new operations skip and that the replica waits for. */
   getTakenInstances(peer: Peer): TakenInstances;
-  /** The instance that makes a resting replica resume polling, or null. */
+  /** Returns an unapplied instance that makes an idle replica resume polling, or null. */
   findNewInstance(peer: Peer, before: Peer | null, applied: number): number | null;
   /** Whether the operation appeared earlier in the log and must be skipped. */
   isRepeated(before: KvState, operation: KvOperation): boolean;
@@ -110,16 +110,20 @@ export interface ReplicaRules {
 }
 
 export const REPLICA_RULES: ReplicaRules = {
-  /** Only already applied operations. Everything else, including gets, goes through the log. */
+  /**
+   * Answers only operations that are already applied. Everything else, including gets, goes through
+   * the log.
+   */
   knownAnswer: findAnsweringSession,
 
-  /** The result of Status; holes are never skipped. */
+  /** Returns the instance's decided value, as Status reports it. Holes are never skipped. */
   entryAt: (peer, seq) => getAt(peer.instances, seq)?.learner.context.value ?? null,
 
   /**
-   * Replicas propose operations in consecutive instances, so any instance below an operation is in
-   * use and may have been missed. Another value started far ahead implies nothing about the
-   * instances before it, which stay free.
+   * Counts every instance up to the last one with a decided client operation as in use. Replicas
+   * propose operations in consecutive instances, so any lower instance is in use and may have been
+   * missed. Another value that was started far ahead implies nothing about the instances before it,
+   * which stay free.
    */
   getTakenInstances({ instances }) {
     const max = findLastKey(instances, holdsOperation);
@@ -133,22 +137,30 @@ export const REPLICA_RULES: ReplicaRules = {
     return next && !isOpen(next) ? applied + 1 : null;
   },
 
-  /** Checked when applying, because an operation can appear in the log twice. */
+  /**
+   * Detects a duplicate at the time of applying, because an operation can appear in the log twice.
+   */
   isRepeated: (before, operation) => findAnsweringSession(before, operation) !== null,
 
-  /** The same operation, not just whatever was decided in its instance. */
+  /**
+   * A request is completed only by an entry with the same operation, not by whatever was decided in
+   * its instance.
+   */
   isOutcome: ({ operation }, _seq, entry) => isSameOperation(entry, operation),
 
-  /** All earlier instances must be applied first. */
+  /** A request is never answered early: all earlier instances must be applied first. */
   answersUnapplied: () => false,
 
   /** Keeps the latest reply per clerk. */
   sessionsWith: withLatestSession,
 
-  /** Only applied instances, because Paxos forgets them for good. */
+  /** Done covers only the applied instances, because Paxos then forgets them for good. */
   doneAfter: (applied) => applied,
 
-  /** Wait first, since the instance may belong to an operation still in flight. */
+  /**
+   * Holes are filled only after a wait, since the instance may belong to an operation that is still
+   * in flight.
+   */
   shouldFillHoles: ({ waitedMs, patienceMs }) => waitedMs >= patienceMs,
 
   getFillerValue: () => NO_OP,

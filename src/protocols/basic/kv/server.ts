@@ -12,7 +12,10 @@ export interface BasicKvServer extends Peer {
   readonly replica: ReplicaState;
 }
 
-/** A slow agreement gets this many retry timeouts before its hole is filled. */
+/**
+ * How many retry timeouts a replica waits for an undecided instance before it proposes a no-op
+ * there.
+ */
 const PATIENCE_IN_RETRIES = 20;
 
 type Effects = Effect<BasicMessage | KvMessage>[];
@@ -83,7 +86,10 @@ export function createKvServerWithRules(
   };
 }
 
-/** The peer preserves state fields it does not know, including the replica. */
+/**
+ * Completes a step of the Paxos peer by waking the replica if necessary. The peer's new state still
+ * includes the replica, because the peer preserves fields that it does not know.
+ */
 function afterPeerStep(
   parts: ServerParts,
   before: BasicKvServer,
@@ -92,7 +98,9 @@ function afterPeerStep(
   return wakeReplica(parts, step.state as BasicKvServer, [...step.effects], before);
 }
 
-/** A resting replica starts polling when its peer hears of an unapplied instance. */
+/**
+ * Makes an idle replica start polling if its peer has heard of an instance that is not applied yet.
+ */
 function wakeReplica(
   parts: ServerParts,
   state: BasicKvServer,
@@ -118,7 +126,10 @@ function runReplica(
   return { state: next, effects };
 }
 
-/** Calls to the local peer are function calls; replies to clerks are network messages. */
+/**
+ * Carries out one effect of the replica. Calls to the local peer are function calls, and replies to
+ * clerks become network messages.
+ */
 function routeEffect(
   { library }: ServerParts,
   state: BasicKvServer,

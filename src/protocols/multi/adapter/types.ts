@@ -2,7 +2,7 @@ import type { MultiCall, MultiMessage, MultiRecords, MultiServer } from '../inde
 import type { MultiKvState } from '../kv/server.ts';
 import type { MultiOptions } from './options.ts';
 
-/** Has a key/value service if the cluster has clerks. */
+/** The state of a Multi-Paxos server. It has a key/value service if the cluster has clerks. */
 export type MultiServerState = MultiServer & { readonly service?: MultiKvState };
 
 export interface MultiTypes {

@@ -11,7 +11,9 @@ import { PROPOSING_BUGS } from './proposing.ts';
 
 export type { MultiBug } from './defineBug.ts';
 
-/** Excludes the bugs of the key/value service. */
+/**
+ * The bugs of Multi-Paxos, grouped by topic. The bugs of the key/value service are not included.
+ */
 export const MULTI_BUG_GROUPS: readonly BugGroup<MultiRules>[] = [
   { role: 'Leader: counting and proposing', rules: PROPOSING_BUGS },
   { role: 'Acceptor', rules: ACCEPTOR_BUGS },

@@ -23,7 +23,10 @@ const COUNTS_REJECTIONS: DetailBlock = {
   text: 'A bug is on: a P2B with its ballot counts, even if it is a rejection.',
 };
 
-/** The leader that a server believes in, its next timer and the replies it received. */
+/**
+ * Returns the Inspector panel's details for the leader role: whom the server believes to be the
+ * leader, its next timer and the replies it received.
+ */
 export function describeLeader(
   server: Server,
   view: LeaderView,
@@ -46,13 +49,17 @@ export function describeLeader(
   ];
 }
 
-/** Also says whether the server has heard from that leader since its last check. */
+/**
+ * Names the server that this server believes to be the leader, and says whether it has heard from
+ * that leader since its last check.
+ */
 function describeBelievedLeader(leadership: Leadership, { address, world }: Server): string {
   const { believedLeader, heard, misses } = leadership;
   if (believedLeader === null) return 'nobody';
   if (believedLeader === address) return 'itself';
   const name = formatAddress(believedLeader);
-  // A sign of the leader restarts such a wait, so there is nothing to say until a check fires.
+  // With an election timeout, each message from the leader restarts the timer, so there is nothing
+  // to add until a check fires.
   if (restartsWait(world.timerMs) && misses === 0) return name;
   return `${name}, ${heard ? 'heard' : 'silent'}`;
 }
@@ -66,7 +73,10 @@ function getNextTimer({ leaderStatus, heartbeatAt, checkAt, backoffAt }: Leaders
   }[leaderStatus];
 }
 
-/** Each server's promise and vote for the focused slot, and how far it has applied the log. */
+/**
+ * Returns the Inspector panel's table of each server's promise and vote for the selected slot, and
+ * how far each has applied the log.
+ */
 function describeReplies(
   server: Server,
   view: LeaderView,

@@ -21,7 +21,10 @@ import { getSlotLists } from './slotLists.ts';
 
 const KV_SERVICE: RoleDetails = { role: 'service', blocks: [{ kind: 'keyValue' }] };
 
-/** A server's state as the lecture slides list it, and its roles, each of which covers all slots. */
+/**
+ * Returns the Inspector panel's details for a server: its state as the lecture slides list it, and
+ * its roles, each of which covers all slots.
+ */
 export function inspectServer(server: InspectedServer<MultiTypes>): ServerInspection {
   const view = getLeaderView(server);
   const slot = getSlotView(server, server.slot);

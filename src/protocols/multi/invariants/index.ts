@@ -12,8 +12,9 @@ export const FOLLOWER_PROPERTIES = createFollowerProperties<MultiRecords>(
 );
 
 /**
- * The paper's invariants and DSLabs' log requirements. Each recomputes a role's conclusions from the
- * facts. A5 and R1 are covered by SD-future and SD-agreement.
+ * The invariants of Multi-Paxos: those of the PMMC paper, and DSLabs' requirements for logs. Each
+ * recomputes a role's conclusions from the history variables. The paper's A5 and R1 are covered by
+ * the shared properties SD-future and SD-agreement.
  */
 export const MULTI_INVARIANTS: readonly SafetyProperty[] = [
   ...FOLLOWER_PROPERTIES,

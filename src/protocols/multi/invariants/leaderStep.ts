@@ -13,7 +13,7 @@ import type { MultiRecords } from '../slots.ts';
 export interface LeaderStep {
   readonly server: number;
   readonly is: MultiServerState;
-  /** Null when the server starts. */
+  /** The server's state before the step, or null if the server starts in this step. */
   readonly previous: MultiServerState | null;
   /** The state before the step, from memory or disk; null if there was none. */
   readonly kept: MultiRecords | null;
@@ -22,7 +22,7 @@ export interface LeaderStep {
   /** Slots whose leader proposal or vote count changed, ascending. */
   readonly proposalSlots: readonly number[];
   readonly step: ObservedStep;
-  /** After the step. */
+  /** The history variables after the step. */
   readonly facts: HistoryVariables;
 }
 

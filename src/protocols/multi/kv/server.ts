@@ -35,7 +35,7 @@ export interface MultiKvState extends KvState {
 }
 
 interface PendingRequest extends OperationId {
-  /** The client's latest attempt, which the reply will carry. */
+  /** The number of the client's latest attempt at this request, which the reply will carry. */
   readonly attempt: number;
 }
 
@@ -54,15 +54,21 @@ export type MultiKvActor = Actor<MultiKvServer, MultiMessage | KvMessage, MultiC
 
 /** The decisions that the service's correctness depends on. Bugs override them. */
 export interface MultiKvRules {
-  /** Whether any server may answer this without the log. */
+  /** Whether any server may answer this operation without going through the log. */
   isLocal(operation: KvOperation): boolean;
   /** Whether the leader replies as soon as it has proposed the command. */
   answersEarly(operation: KvOperation): boolean;
-  /** The session showing that this request was already executed, or null. */
+  /**
+   * Returns the client's entry in the session table if it shows that this request was already
+   * executed, or null.
+   */
   findPriorSession(service: MultiKvState, operation: KvOperation): ClerkSession | null;
-  /** Whether a repeated request gets the session's reply again. */
+  /** Whether a repeated request gets the cached reply again. */
   answersAgain(session: ClerkSession, operation: KvOperation): boolean;
-  /** Returns `service` itself if it skips the operation as a duplicate. */
+  /**
+   * Applies an operation to the store, and returns the new state. It returns `service` itself if it
+   * skips the operation as a duplicate.
+   */
   execute(service: KvState, operation: KvOperation): KvState;
 }
 

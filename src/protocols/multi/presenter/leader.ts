@@ -79,7 +79,10 @@ function leadershipOf({ self, servers, leader }: MultiServer, { getDeadline }: S
   };
 }
 
-/** A former leader that restarted has seen no ballot above its own, and so knows of no leader. */
+/**
+ * Returns the server that this server believes to be the leader, or null. A former leader that has
+ * restarted has seen no ballot above its own, and so knows of no leader.
+ */
 function getBelievedLeader(
   leaderStatus: LeaderStatus,
   self: Address,

@@ -20,7 +20,10 @@ interface BareP2B extends Omit<P2B, 'ballot'> {
 
 type ReadMessage = MultiMessage | BareP2B;
 
-/** A leader that counts late rejections reads a P2B's slot and promise, so all look like votes. */
+/**
+ * Returns the message as its receiver interprets it. With the bug `late-rejections`, the leader
+ * reads only a P2B's slot and promised ballot, so every P2B looks like a vote.
+ */
 export function getMessageAsRead(
   message: MultiMessage,
   enabledBugs: readonly string[],

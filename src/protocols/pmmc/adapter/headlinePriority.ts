@@ -2,8 +2,8 @@ import type { KvRuleId } from '../../shared/kv/index.ts';
 import type { PmmcRuleId } from '../ruleDescriptions.ts';
 
 /**
- * Most significant first. Of the rules that fire in a step, the earliest in this list becomes the
- * headline.
+ * The rule ids of PMMC, most significant first. If several rules fire in one step, the one earliest
+ * in this list supplies the step's caption.
  */
 export const PMMC_HEADLINE_PRIORITY: readonly (PmmcRuleId | KvRuleId)[] = [
   'commander.decide',
