@@ -28,7 +28,9 @@ interface DockProps {
    */
   readonly steps?: ReactNode;
   readonly slides?: ReactNode;
-  /** The less common controls. */
+  /**
+   * The less common controls, such as the playback speed, which go at the end of the playback bar.
+   */
   readonly extras: ReactNode;
 }
 

@@ -8,7 +8,8 @@ import { ThrottledSessionContext, useSessionPart } from '../hooks/useSession.ts'
 export const InViewContext = createContext(true);
 
 /**
- * Wraps a part of the page that takes turns rendering with the other parts during fast playback.
+ * Limits how often its children re-render during fast playback. The parts of the page that are
+ * wrapped in it take turns to render.
  */
 export function ThrottledRender({
   pace,

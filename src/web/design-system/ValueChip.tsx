@@ -21,7 +21,7 @@ interface ValueMentionProps extends ValueChipProps {
   readonly punctuation?: string;
 }
 
-/** A value's chip within a sentence. */
+/** Shows a value as a coloured chip inside a sentence. */
 export function ValueMention({ text, styleIndex, punctuation }: ValueMentionProps): ReactNode {
   return (
     <span className="value-mention">

@@ -17,8 +17,8 @@ export const isFocusedByPointer = (element: Element | null): boolean =>
 export const getLastPageFocus = (): HTMLElement | SVGElement | null => lastPageFocus;
 
 /**
- * Focuses `to`, which may be a replacement for `from`. If `from` was focused by a pointer, `to`
- * counts as such too, so the page's shortcuts keep working.
+ * Focuses `to`, which may be an element that has replaced `from`. If `from` was focused with the
+ * mouse, `to` is treated the same way, so that key presses keep going to the page's shortcuts.
  */
 export function restoreFocus(
   to: HTMLElement | SVGElement | null,

@@ -13,7 +13,10 @@ export interface ReasonSubject {
    * diagram if there is space.
    */
   readonly diagram?: Element | null;
-  /** What a click or Enter will do, such as "drop it". */
+  /**
+   * What clicking the element or pressing Enter will do, such as "drop it". The tooltip shows it
+   * below the explanation.
+   */
   readonly action?: string | undefined;
   readonly hint?: string | undefined;
   readonly isByKeyboard?: boolean;

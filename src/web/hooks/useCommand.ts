@@ -11,8 +11,8 @@ import type { PageSession } from '../services/pageSession.ts';
 import { usePageSession, useSession } from './useSession.ts';
 
 /**
- * The context in which a command runs. Its panel is the one that has focus, or Cluster if none
- * does.
+ * Returns the context in which a page command runs. Its `panel` is the panel that has the focus, or
+ * the *Cluster* panel if none has.
  */
 export function getCommandContext({ layout }: PageSession): PageCommandContext {
   const name = document.activeElement?.closest<HTMLElement>('[data-region]')?.dataset.region;

@@ -2,7 +2,10 @@ import { useMemo } from 'react';
 import { getHighlight, type Highlight } from '#engine/narration/facts/highlight';
 import { useSession, useSessionPart } from './useSession.ts';
 
-/** The items that all views highlight for the current hover and selection. */
+/**
+ * Returns the items that the views should highlight, one set for what the user is hovering over and
+ * one for what they have selected.
+ */
 export function useHighlights(followsHover = true): {
   readonly hover: Highlight;
   readonly selection: Highlight;

@@ -14,7 +14,10 @@ import type { SlideDisplay } from './useSlideDisplay.ts';
  */
 const ROWS = 5;
 
-/** The votes in the slide's slot. A cell changes when the message that changes it arrives. */
+/**
+ * The votes diagram for the slot that the slide is about. During a transition, each cell changes
+ * when the message that affects it arrives.
+ */
 export function PresentationVotes({ options, seq }: SlideDisplay): ReactNode {
   const scenario = useSession((state) => state.scenario);
   const words = useSession(({ preferences }) => preferences.words);

@@ -6,8 +6,9 @@ import { MachineStrip } from '../panels/state-machines/MachineStrip.tsx';
 import type { SlideDisplay } from './useSlideDisplay.ts';
 
 /**
- * The machines of the server that the slide names, with what they did since the slide before. The
- * run's other slides hide the strip but keep its room, so that their diagrams do not move.
+ * Shows the state machines of the server that the slide names, with the transitions that they took
+ * since the previous slide. On the run's other slides they are hidden but still take up their
+ * space, so that the diagrams do not move.
  */
 export function SlideMachines({ options, seq }: SlideDisplay): ReactNode {
   const firstEvent = useSession(findFirstEvent);
@@ -23,7 +24,10 @@ export function SlideMachines({ options, seq }: SlideDisplay): ReactNode {
   );
 }
 
-/** Several slides may discuss one moment of the run. They all show the transitions that led to it. */
+/**
+ * Returns the first event whose state machine transitions the slide shows. Several slides may
+ * discuss the same moment of the run, and they all show the transitions that led to it.
+ */
 function findFirstEvent({ lesson, eventIndex, records }: SessionState): number {
   if (lesson.leftAtEvent !== null) return lesson.leftAtEvent;
   for (let slide = lesson.slide; slide >= 0; slide--) {

@@ -8,10 +8,10 @@ import { useSession } from '../hooks/useSession.ts';
 import { usePhraseFormatter } from '../hooks/useVocabulary.ts';
 import './slideMarks.css';
 
-/** Says that a slide starts another run. */
+/** A "New run" label, shown on a slide that starts a different run from the previous slide's. */
 export function NewRunMark({ showsBug }: Pick<SlideOptions, 'showsBug'>): ReactNode {
   const { title, cluster } = useSession((state) => state.scenario);
-  // The title may name the bug, which the other mark does better.
+  // The title may name the bug, which `IdeaMark` already does better.
   const label = showsBug && cluster.broken.length > 0 ? 'New run' : `New run: ${title}`;
   return (
     <span className="slide-mark" title={title}>
@@ -21,7 +21,10 @@ export function NewRunMark({ showsBug }: Pick<SlideOptions, 'showsBug'>): ReactN
   );
 }
 
-/** Says which wrong idea is being tried. A bug that is enabled during the run is always named. */
+/**
+ * A "Trying an idea" label that names the protocol bugs enabled in the run. `showsBug` can hide the
+ * bugs that the run starts with, but a bug that is enabled during the run is always named.
+ */
 export function IdeaMark({ showsBug }: Pick<SlideOptions, 'showsBug'>): ReactNode {
   const initial = useSession(({ scenario }) => scenario.cluster.broken);
   const protocol = useSession(({ snapshot }) => snapshot.protocol);

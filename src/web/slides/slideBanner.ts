@@ -21,7 +21,7 @@ export interface SlideBanner {
   readonly reason: string;
 }
 
-/** The worst that has happened so far. Null if all is well. */
+/** Returns the banner for the most serious safety violation so far, or null if there is none. */
 export function getSlideBanner(
   scenario: Scenario,
   { violations, protocol }: Snapshot,
@@ -44,7 +44,10 @@ export function getSlideBanner(
   };
 }
 
-/** Only a bug, or a server that comes back without its disk, can violate anything. */
+/**
+ * Whether a safety violation can occur in the scenario. That takes a bug, or a server that restarts
+ * without its disk.
+ */
 export function canViolate({ cluster, script, challenge }: Scenario): boolean {
   return (
     cluster.broken.length > 0 ||

@@ -13,32 +13,39 @@ import {
   toEndedMessage,
 } from '../diagrams/cluster/model/messageModels.ts';
 
-/** With more messages in flight than this, a slide shows only those that it is about. */
+/**
+ * The most in-flight messages that a slide's cluster diagram shows. If there are more, it shows
+ * only those that the slide highlights.
+ */
 const MAX_MESSAGES = 3;
-/** Messages that have ended are added while there are fewer arrows than this. */
+/**
+ * Messages that were already delivered or dropped are added to a slide's cluster diagram only while
+ * it has fewer arrows than this.
+ */
 const MAX_ARROWS = 4;
 
-/** The events after `from`, up to and including `to`. */
+/** The events that one slide covers: those after `from`, up to and including `to`. */
 export interface SlideStep {
   readonly trace: Pick<RunTrace, 'messages' | 'waits'>;
   readonly from: number;
   readonly to: number;
 }
 
-/** What one slide draws of the messages. */
+/** The messages that one slide draws in its cluster diagram. */
 export interface SlideMessages {
   readonly snapshot: Snapshot;
   readonly options: SlideOptions;
-  /** The most important first. */
+  /** The messages to draw, with the most important first. */
   readonly shown: readonly DrawnMessage[];
   /** How many messages in flight were left out to keep the slide readable. */
   readonly omittedCount: number;
 }
 
 /**
- * Chooses the messages that a slide draws: those in flight, then the latest that ended in its step.
- * Those that it points at are drawn whatever its options say.
- * @param isExpanded draws all messages in flight, however many there are
+ * Chooses the messages that a slide's cluster diagram draws: those in flight, followed by the
+ * latest ones that were delivered or dropped since the previous slide. Highlighted messages are
+ * always drawn, even if the slide's options would hide them.
+ * @param isExpanded whether to draw all messages in flight, however many there are
  */
 export function selectSlideMessages(
   snapshot: Snapshot,
@@ -65,7 +72,10 @@ export function selectSlideMessages(
   };
 }
 
-/** At most one for each direction of a link, and only the last of an exchange. */
+/**
+ * Chooses which delivered or dropped messages to draw faintly. It picks at most one for each
+ * direction of a link, and leaves out a request if its reply is picked.
+ */
 function selectFaintMessages(
   ended: readonly TracedMessage[],
   strong: readonly DrawnMessage[],
@@ -107,9 +117,10 @@ const isNotable = ({ world }: Snapshot, options: SlideOptions, one: DrawnMessage
   !isHidden(options, one) && findServer(world, one.to)?.status !== 'crashed';
 
 /**
- * The messages to draw on the way between two slides: the destination's own once they are sent,
- * those of the slide before until they arrive, and those that are sent and received in between,
- * unless the destination omits some.
+ * Returns the messages to draw during the transition between two slides. The next slide's messages
+ * appear once they are sent, and the previous slide's stay until they arrive. Messages that are
+ * both sent and received in between are drawn too, unless the next slide leaves out some of its
+ * own.
  */
 export function selectMovingMessages(
   frame: Snapshot,
@@ -126,12 +137,12 @@ export function selectMovingMessages(
     return omittedCount === 0 && isReceived(id) && isNotable(snapshot, options, message);
   });
   const ended = shown.filter(({ id }) => id <= frame.world.sent && !findEnvelope(frame.world, id));
-  // The order decides which message of a broadcast has the label, so a message keeps its own.
+  // The order decides which message of a broadcast gets the label, so keep it stable.
   const order = [...origin.shown, ...shown, ...drawn].map(({ id }) => id);
   return [...drawn.toSorted((a, b) => order.indexOf(a.id) - order.indexOf(b.id)), ...ended];
 }
 
-/** The servers and clients that gave up waiting in this step. */
+/** Returns the servers and clients whose timers expired during the events that a slide covers. */
 export function getTimedOutNodes(
   { trace, from, to }: SlideStep,
   { timers }: SlideOptions,
@@ -139,7 +150,7 @@ export function getTimedOutNodes(
   const expired = trace.waits.filter(
     ({ ending, endEventIndex: at }) => ending === 'expired' && at !== null && at > from && at <= to,
   );
-  // Before a run's first slide, earlier ones only set the scene.
+  // A run's first slide marks only the last timeout, because earlier ones just set the scene.
   const marked = from < 0 ? sort(expired, (one) => one.endEventIndex).slice(-1) : expired;
   return new Set(timers === 'none' ? [] : marked.map(({ node }) => node));
 }

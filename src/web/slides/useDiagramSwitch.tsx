@@ -4,13 +4,14 @@ import type { SlideDiagram, SlideOptions } from '#engine/session/lesson/slideOpt
 interface DiagramSwitch {
   /** The one diagram to show. */
   readonly current: SlideDiagram;
-  /** Shows the next one. */
+  /** A button that switches to the next diagram. */
   readonly button: ReactNode;
 }
 
 /**
- * For diagrams that do not fit together and so take turns.
- * @param preferred is shown until the viewer chooses another
+ * Shows one diagram at a time, with a button to switch, for diagrams that do not fit on screen
+ * together.
+ * @param preferred the diagram to show until the user chooses another
  */
 export function useDiagramSwitch(
   diagrams: SlideOptions['diagrams'],

@@ -15,7 +15,10 @@ export interface SlideDisplay {
   readonly seq: number;
 }
 
-/** A what-if keeps the options of the slide on which it began. */
+/**
+ * Returns the drawing options of the current slide. If the user has changed the run, these are the
+ * options of the slide on which they did so.
+ */
 export function useSlideOptions(): SlideOptions {
   const scenario = useSession((state) => state.scenario);
   const slide = useSession(({ lesson }) => lesson.leftAtSlide ?? lesson.slide);
@@ -30,7 +33,7 @@ export function useSlideDisplay(): SlideDisplay {
   const options = useSlideOptions();
   const snapshot = useSession((state) => state.snapshot);
   const currentSlot = useSession((state) => state.getCurrentSlot());
-  // Events after a slide's own can outdate what it points at.
+  // After the slide's own event, its highlights may no longer apply.
   const point = useSession(({ lesson }) =>
     lesson.isAtSlideStart || lesson.question?.point || lesson.leftAtEvent !== null
       ? options.point

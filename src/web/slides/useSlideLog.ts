@@ -12,11 +12,17 @@ import { withAnsweredCells } from './timeline/answerWords.ts';
 import type { SlideDisplay } from './useSlideDisplay.ts';
 
 export interface SlideLog extends LessonLog {
-  /** During a transition, what differs from this model has just changed. */
+  /**
+   * The log just before the latest change, during a slide transition. Whatever differs from it is
+   * highlighted.
+   */
   readonly earlier: LogGridModel | null;
 }
 
-/** The log at this point of a transition. It already has the shape of the slide that it leads to. */
+/**
+ * Returns the log to draw at the current moment of a slide transition. It already has the layout of
+ * the slide that the transition leads to.
+ */
 export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog {
   const destination = useSession((state) => state.snapshot);
   const { snapshot, before } = useTransitionFrame();
@@ -25,7 +31,7 @@ export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog
   const labels = useProtocolTerms();
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
   const record = useSessionPart('record');
-  // A what-if or an exercise has no slide whose events could be its subject.
+  // Once the user has left the script, there is no previous slide to compare with.
   const previousSlideAt = useSession(({ lesson }) =>
     lesson.leftAtEvent === null ? (record.getSlideEventIndex(lesson.slide - 1) ?? 0) : null,
   );

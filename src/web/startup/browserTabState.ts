@@ -7,20 +7,33 @@ import { deviceStorage, tabStorage } from '../services/storage.ts';
 import type { BrowserHistory, HistoryEntry } from '../services/url/navigation.ts';
 import { getOwnUrl } from '../services/url/pageUrl.ts';
 
-/** Local storage holds the latest state of any tab, and session storage this tab's. */
+/**
+ * The storage key of the saved tab state. Local storage holds the latest state of any tab, and
+ * session storage holds this tab's own state.
+ */
 const SESSION = 'session';
-/** The URL at which this tab saved its state. */
+/** The storage key for the URL hash at which this tab last saved its state. */
 const TAB_HASH_KEY = 'session.address';
-/** What earlier releases stored beside a session. It goes with that session. */
+/**
+ * The suffixes of the extra storage keys that earlier releases saved with a session. They are
+ * deleted whenever that session is overwritten or removed.
+ */
 const RELEASED_DETAILS = ['.details', '.migrated', '.position', '.picture', '.id', '.earlier'];
 
 const DEBOUNCE_MS = 700;
-/** Playback never goes idle, so this is the most that a reload can lose. */
+/**
+ * The longest that a debounced save can be postponed. Playback never goes idle, so this limits how
+ * much a reload can lose.
+ */
 const MAX_WAIT_MS = 5000;
 /** The pending debounced save, with its first and latest request times; null if there is none. */
 let waiting: { callback: () => void; readonly since: number; disturbed: number } | null = null;
 
-/** Reuses one timer, because resetting it on every event would cost more than many events do. */
+/**
+ * Runs the pending save once activity has paused, or once it has waited too long. It reschedules
+ * one timer instead of resetting it on every event, because that would cost more than many events
+ * do.
+ */
 function callWhenQuiet(): void {
   if (!waiting) return;
   const { callback, since, disturbed } = waiting;
@@ -33,7 +46,11 @@ function callWhenQuiet(): void {
   callback();
 }
 
-/** The first picture's script imports only this, and so leaves out the code that saves. */
+/**
+ * Returns the saved tab state to restore, or null. After a reload, this tab's state is always
+ * restored. Otherwise nothing is restored if the URL asks for specific content (`isAsked`). It is a
+ * separate function so that the small start-up script can import it without the code that saves.
+ */
 export function loadTabState(isAsked: boolean): string | null {
   const tabSession = tabStorage.read(SESSION);
   const isSame = tabStorage.read(TAB_HASH_KEY) === location.hash;
@@ -41,7 +58,10 @@ export function loadTabState(isAsked: boolean): string | null {
   return isAsked ? null : (tabSession ?? deviceStorage.read(SESSION));
 }
 
-/** If storage is missing, full or blocked, nothing is saved. */
+/**
+ * Saves and restores a tab's state in the browser's local and session storage. If storage is
+ * missing, full or blocked, nothing is saved.
+ */
 export const browserTabState: TabStateStorage = {
   load: loadTabState,
   save(text, isForDevice) {
@@ -102,7 +122,10 @@ function setAddress(method: 'pushState' | 'replaceState', hash: string, entry: H
 
 const PLAYLIST_KEY = 'order';
 
-/** Per tab, so that two tabs can present different lectures. */
+/**
+ * Saves the open playlist in session storage. That storage is per tab, so two tabs can present
+ * different lectures.
+ */
 export const browserPlaylistStorage: PlaylistStorage = {
   load: () => parseSavedPlaylist(tabStorage.read(PLAYLIST_KEY)),
   save: (playlist) =>
@@ -113,7 +136,10 @@ export const browserPlaylistStorage: PlaylistStorage = {
   isFromEarlierRelease: () => !tabStorage.read(PLAYLIST_KEY)?.endsWith('"isMigrated":true}'),
 };
 
-/** Also true when the browser restores a closed or discarded tab. */
+/**
+ * Whether the page was loaded by a reload or from the browser's history, rather than by a new
+ * navigation. This includes the browser restoring a closed or discarded tab.
+ */
 function isReload(): boolean {
   const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   return visit !== undefined && visit.type !== 'navigate';

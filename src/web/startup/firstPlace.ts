@@ -10,11 +10,16 @@ export interface FirstPlace {
   readonly place: LinkPlace | StoredPlace;
   /** The screen to download first. */
   readonly view: PageView;
-  /** The place, if it comes from a tab's saved state. */
+  /**
+   * The same value as `place` if that was restored from a tab's saved state, and otherwise null.
+   */
   readonly restored: StoredPlace | null;
 }
 
-/** Where the page starts: at the run that its saved state names, unless the URL asks for something else. */
+/**
+ * Decides what the page opens at start-up. That is the run in the tab's saved state, unless the URL
+ * asks for something else.
+ */
 export function findFirstPlace(options: PageOptions): FirstPlace {
   const { link, tabState, playlistStorage, layoutStorage, history, saving } = options;
   const text = tabState.load(asksForRun(link));

@@ -1,7 +1,10 @@
 import { BREAKPOINTS } from '../design-system/breakpoints.ts';
 import type { UrlOptions } from '../services/url/urlHash.ts';
 
-/** A run that was shared with Details open shows a phone its picture, for which Details would leave no room. */
+/**
+ * Adapts a shared link for a phone. If the run was shared with the *Details* panel open, it opens
+ * without that panel, which would leave no space for the diagrams.
+ */
 export function fitLinkToScreen(link: UrlOptions): UrlOptions {
   const isSharedWithDetails = link.view === 'bench' && link.run !== null;
   const namesPanels = link.regions !== null || link.full !== null;

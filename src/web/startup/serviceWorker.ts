@@ -4,17 +4,23 @@ import { registerRoute } from 'workbox-routing';
 import { OFFLINE_MARKER } from '../../../bin/offlineMarker.mjs';
 import { isLocalUrl } from '../services/url/pageUrl.ts';
 
-/** Defined by scripts/build/serviceWorker.mjs. */
+/** Describes the current build and its files. scripts/build/serviceWorker.mjs injects it. */
 declare const BUILD: {
   readonly id: string;
   readonly files: readonly string[];
-  /** Those of `files` that hold the texts of many small files, by URL. */
+  /**
+   * The entries of `files` that are archives. Each is a JSON object that maps the URLs of many
+   * small files to their contents.
+   */
   readonly archives: readonly string[];
-  /** The folders that are archived whole. */
+  /** The folders whose files are all packed into the archives. */
   readonly archivedFolders: readonly string[];
 };
 
-/** The project is compiled with the DOM's types, which exclude those of workers. */
+/**
+ * The service worker's global scope. It is declared by hand, because the project is compiled with
+ * the DOM's types, which exclude those of workers.
+ */
 declare const self: {
   readonly registration: ServiceWorkerRegistration;
   readonly clients: { claim(): Promise<void> };
@@ -26,11 +32,17 @@ declare const self: {
 };
 
 const { scope } = self.registration;
-/** One origin may host several copies under different paths. */
+/**
+ * The prefix of this app's cache names. It includes the scope, because one origin may host several
+ * copies of the app under different paths.
+ */
 const CACHE_PREFIX = `paxoscope ${scope} `;
 const CACHE_NAME = CACHE_PREFIX + BUILD.id;
 
-/** The name of an asset contains a hash of its content, so any earlier copy of it will do. */
+/**
+ * Whether a file is a build asset. An asset's name contains a hash of its content, so any cached
+ * copy with that name is valid.
+ */
 const isAsset = (file: string): boolean => file.startsWith('assets/');
 
 const precache = new PrecacheController({ cacheName: CACHE_NAME });
@@ -96,7 +108,11 @@ async function reuseAssets(): Promise<void> {
   }
 }
 
-/** During a deployment, a host may serve files of two builds. The next visit installs again. */
+/**
+ * Checks that the cached index.html belongs to this build, and unpacks the archives. During a
+ * deployment, a host may serve files from two builds. The install then fails and deletes its cache,
+ * and the next visit tries again.
+ */
 async function finishInstall(): Promise<void> {
   try {
     if ((await readBuildId(await precache.matchPrecache('index.html'))) !== BUILD.id)
@@ -126,7 +142,10 @@ async function unpackArchive(archiveUrl: string): Promise<void> {
   );
 }
 
-/** Each tab holds a lock named after its build. Caches created after this one may be installing. */
+/**
+ * Deletes the caches of older builds that no open tab uses. Each tab holds a Web Lock named after
+ * its build. Caches newer than this one are kept, because they may still be installing.
+ */
 async function deleteUnusedCaches(): Promise<void> {
   const { held = [] } = await navigator.locks.query();
   const inUse = held.map(({ name }) => CACHE_PREFIX + name);
@@ -139,8 +158,9 @@ const listCaches = async () =>
   (await caches.keys()).filter((name) => name.startsWith(CACHE_PREFIX));
 
 /**
- * A local port may since have been taken by another server, such as `npm start`. If so, removes
- * this worker and returns that server's page.
+ * Checks whether another local server, such as `npm start`, now uses the port from which this
+ * worker was installed. If so, it unregisters this worker and returns that server's page. Otherwise
+ * it returns null.
  */
 async function yieldToLocalServer(): Promise<Response | null> {
   if (!isLocalUrl(scope)) return null;

@@ -1,7 +1,10 @@
 import type { WatchedFileSource } from '../screens/trace-viewer/files/followFiles.ts';
 import { yieldToBrowser } from '../services/browser.ts';
 
-/** Reads the files of `paxoscope watch` from the server of this page. */
+/**
+ * Reads the log files that `paxoscope watch` is watching, from the local server that also serves
+ * this page.
+ */
 export const watchServerFileSource: WatchedFileSource = {
   list: () =>
     fetch('watch')

@@ -9,7 +9,10 @@ export const createExplorerWorker = () => reportFailedDownload(new ExplorerWorke
 
 export const createCheckerWorker = () => reportFailedDownload(new CheckerWorker());
 
-/** A script that cannot be fetched causes a plain event, and one that throws an ErrorEvent. */
+/**
+ * Reports a `DownloadError` if a worker's script cannot be fetched. Such a failure fires a plain
+ * `Event`, whereas a script that throws fires an `ErrorEvent`.
+ */
 function reportFailedDownload(worker: Worker): Worker {
   worker.addEventListener('error', (event: Event) => {
     if (!(event instanceof ErrorEvent))

@@ -9,5 +9,8 @@ export { Fragment, type JSX } from 'react/jsx-runtime';
 export const jsx = (type: ElementType, props: object, key?: Key) =>
   reactJsx(type, wrapTextNodes(type, props), key);
 
-/** `jsxs` is for static child arrays, which only the development runtime treats differently. */
+/**
+ * React's `jsxs` is for static child arrays. It can be the same function as `jsx` here, because
+ * only the development runtime treats those differently.
+ */
 export { jsx as jsxs };

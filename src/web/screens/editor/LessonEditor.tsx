@@ -15,7 +15,10 @@ async function loadEditor(): Promise<typeof import('./EditorLayout.tsx')> {
   return { EditorLayout };
 }
 
-/** Downloads the editor when it is first opened. If that fails, the previous view returns. */
+/**
+ * The lesson editor, whose code is downloaded when it is first opened. If the download fails, the
+ * app returns to the previous view.
+ */
 export function LessonEditor({ menu }: { readonly menu: ReactNode }): ReactNode {
   const code = useDownload(loadEditor, usePageSession().undoViewChange);
   return code && <code.EditorLayout menu={menu} />;

@@ -43,7 +43,10 @@ export function SlideEditor({ draft, isActing, setActing }: SlideEditorProps) {
   const hasClients = useSession(({ scenario }) => scenario.cluster.clerks > 0);
   const caption = useCaptionFocus();
 
-  /** PageDown and PageUp step through events without leaving the text field. */
+  /**
+   * Lets PageDown and PageUp step through the run's events while the focus stays in the caption
+   * field.
+   */
   function onKeyDown(event: KeyboardEvent): void {
     if (event.key === 'PageDown') playback.stepToChange();
     else if (event.key === 'PageUp') playback.stepBackToChange();

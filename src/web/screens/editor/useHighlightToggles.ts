@@ -10,7 +10,10 @@ import { useSession } from '../../hooks/useSession.ts';
 import type { ClickAction, ClickActions } from '../../services/clicks/clickActions.ts';
 import type { DraftDisplay } from '../../slides/useDraftDisplay.ts';
 
-/** Click actions that add an item to the highlights of a slide or question, or remove it. */
+/**
+ * Returns the click actions for the lesson editor's preview. Clicking a server, message or cell
+ * toggles whether the slide or question highlights it.
+ */
 export function useHighlightToggles(
   { edited: { stops }, stop, snapshot }: DraftDisplay,
   write: (stop: DraftStop) => void,

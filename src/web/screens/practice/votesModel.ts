@@ -74,7 +74,7 @@ interface Content {
   readonly state: VoteCell['state'];
   readonly label: Phrase | string;
   readonly value?: string;
-  /** Whether the vote counts towards a majority. */
+  /** Whether the cell's vote has been cast at this point, and so counts towards a majority. */
   readonly isCast?: boolean;
   readonly hasPromised?: boolean;
   readonly isLit?: boolean;

@@ -21,7 +21,7 @@ import { NextLessons } from './reading/NextLessons.tsx';
 import { useReaderNote } from './reading/useReaderNote.tsx';
 import './presentationTextSlide.css';
 
-/** A title or text slide in place of the caption and the diagrams. */
+/** Shows a title slide or a text-only slide, which replaces the usual caption and diagrams. */
 export function PresentationTextSlide({ slide }: { readonly slide: TextSlide }) {
   const lesson = findLesson(slide.lesson);
   const isEmbedded = useEmbeddedIn() !== null;

@@ -15,14 +15,23 @@ interface QuorumFramesProps {
   readonly drawing: TimelineDrawing;
 }
 
-/** In em: around the arrows, and from a frame to the middle of its word. */
+/**
+ * The padding between a quorum's outline and the arrows inside it, in em. `WORD_OFFSET` is the
+ * distance from the outline's edge to the middle of its label.
+ */
 const PADDING = 0.3;
-/** A frame encloses its servers' discs, so that a shared server is seen to be in both. */
+/**
+ * How far a quorum's outline extends above and below its servers' lines, in em. It encloses their
+ * badges, so that a server in two quorums is visibly inside both outlines.
+ */
 const DISC_PADDING = 1.4;
 const WORD_OFFSET = 0.65;
 const WORD_WIDTH = 4.6;
 
-/** Groups the members' lanes into neighbouring ones, so that no frame covers another server's. */
+/**
+ * Groups the timeline rows of a quorum's members into runs of adjacent rows. Each run gets its own
+ * outline, so that no outline covers a server outside the quorum.
+ */
 function findStretches(
   memberYs: readonly number[],
   laneYs: readonly number[],
@@ -33,12 +42,18 @@ function findStretches(
   return firsts.map((y1, i) => ({ y1, y2: lasts[i] as number }));
 }
 
-/** Frames each quorum's servers and the arrows among them, up to the one that the slide points at. */
+/**
+ * Draws an outline in the timeline around each quorum's servers and the arrows between them. The
+ * outline ends at the arrow that the slide highlights.
+ */
 export function QuorumFrames({ quorums, acceptors, drawing }: QuorumFramesProps): ReactElement {
   const { layout, labels, fontSize, nameWidth } = drawing;
   const px = createToPixels(fontSize);
 
-  /** The middle of a frame's word, which moves to the left of a label that has taken its place. */
+  /**
+   * Returns the x coordinate for the centre of a quorum outline's label. If another label is in the
+   * way, it moves to the left of that label.
+   */
   function placeWord(x: number, y: number): number {
     const word = { x: x - nameWidth - WORD_WIDTH / 2, y: y - 0.5, width: WORD_WIDTH, height: 1 };
     const taken = labels.find(({ box }) => boxesOverlap(box, word))?.box;
@@ -66,7 +81,7 @@ export function QuorumFrames({ quorums, acceptors, drawing }: QuorumFramesProps)
     const bottom = Math.max(...ys) + padding;
     const { word, name } = nameQuorum(servers, acceptors);
     function renderWord(): ReactNode {
-      // Several frames could be taken for several quorums, so their word names the members.
+      // Several outlines could be mistaken for several quorums, so the label lists the members.
       if (stretches.length > 1)
         return (
           <text x={px(right)} y={px(bottom + WORD_OFFSET)} textAnchor="end">

@@ -3,7 +3,10 @@
 import type { LogCell, LogGridModel } from '../../diagrams/log/types.ts';
 import type { LabelPart, TimelineArrow } from '../../diagrams/timeline/types/marks.ts';
 
-/** Use only on built-in text. */
+/**
+ * Replaces the word "promise" with "answer", for lessons that have not introduced promises yet. Use
+ * it only on built-in text, never on text that a user wrote.
+ */
 export const wordAsAnswer = (text: string): string =>
   text
     .replace(/\b(a) (?=promise\b)/gi, '$1n ')

@@ -11,14 +11,17 @@ import type { Emphasis } from '../../diagrams/timeline/model/arrows/timelineStyl
 
 export interface TimelineSlide extends TimelineSource {
   readonly options: SlideOptions;
-  /** The first event of the slide's step. */
+  /** The first of the events that are new on this slide. */
   readonly focusStep: number;
-  /** The ids of the messages that it points at; null if it points at nothing at all. */
+  /** The ids of the messages that the slide highlights, or null if it highlights nothing at all. */
   readonly pointed: ReadonlySet<number> | null;
-  /** The first event of a what-if or an exercise; infinite while the script is followed. */
+  /**
+   * The first event at which the user left the lesson's script, by changing the run or starting an
+   * exercise. It is Infinity while the run follows the script.
+   */
   readonly departure: number;
   readonly viewerDrops: readonly TracedMessage[];
-  /** The latest messages, oldest first. */
+  /** The most recently sent messages, oldest first. */
   readonly sent: readonly TracedMessage[];
   readonly showsRoutine: boolean;
 }
@@ -27,8 +30,11 @@ export const isInStep = (message: TracedMessage, first: number, last: number): b
   [message.sentEventIndex, message.endEventIndex ?? -1].some((at) => at >= first && at <= last);
 
 /**
- * How a slide's timeline draws a message. The first rule that applies decides.
- * @param matters a routine message led to one that is drawn or to a change of status, or a what-if needs it
+ * Returns how prominently a slide's timeline draws a message, or whether it leaves the message out.
+ * The first rule below that applies decides.
+ * @param matters whether a routine message, such as a heartbeat, is significant here. It is if it
+ *   caused a drawn message or a change of status, or if it is needed to explain a change that the
+ *   user made.
  */
 export function getEmphasis(
   message: TracedMessage,
@@ -44,7 +50,7 @@ export function getEmphasis(
   const lastEvent = (isInFlight ? null : message.endEventIndex) ?? message.sentEventIndex;
   const isNew = lastEvent >= focusStep;
   const isScripted = lastEvent < slide.departure;
-  // In an exercise, what is in flight is what there is to act on.
+  // In an exercise, the messages in flight are the ones that the student acts on.
   const isTask = isInFlight && slide.scenario.challenge !== undefined;
 
   const hiding = options.hiddenMessages.filter((pattern) => matchesMessage(message, pattern));
@@ -52,7 +58,8 @@ export function getEmphasis(
     hiding.length > 0 ||
     (!options.showsPast && !isNew && !isTask) ||
     (!options.showsDropped && !isInFlight && fate !== 'received');
-  // A hidden link may carry messages in a what-if. Only an exercise goes on hiding those.
+  // After the user leaves the script, a hidden link may deliver messages. Only an exercise keeps
+  // those hidden.
   const staysHidden = message.fate === 'dropped' || slide.scenario.challenge !== undefined;
   if (isScripted ? isHidden : staysHidden && hiding.some(isLink)) return 'absent';
   if (isReplyToHiddenCall(message, slide)) return 'absent';
@@ -64,10 +71,11 @@ export function getEmphasis(
 
   const hasHiddenLabel = options.paleMessages.some((pattern) => matchesMessage(message, pattern));
   if (isInFlight && !isTask) {
-    // A slide that points at something is not about what else is in flight, or was left in flight.
+    // If the slide highlights something, other messages in flight are beside its point.
     const pointsAtFlight = slide.snapshot.world.wires.some(({ id }) => pointed?.has(id));
     const isAside = pointsAtFlight || hasHiddenLabel || (pointed !== null && !isNew);
-    // What arrives on a later slide must not come from nowhere.
+    // A message that arrives on a later slide is drawn anyway, so that it does not appear from
+    // nowhere.
     const arrives = options.outline.delivered.has(message.id);
     if (!arrives && (isAside || slide.sent.some((one) => supersedes(one, message))))
       return 'absent';
@@ -79,7 +87,10 @@ export function getEmphasis(
   return !isNew || hasHiddenLabel || (isResultInLog && pointed !== null) ? 'pale' : 'strong';
 }
 
-/** A client that the slide leaves out stays out of a what-if, until it sends something. */
+/**
+ * Whether a message is a reply to a client whose calls the slide hides. Such a client stays hidden
+ * after the user changes the run, until it sends something itself.
+ */
 const isReplyToHiddenCall = (
   { to }: TracedMessage,
   { options, sent, departure, scenario }: TimelineSlide,
@@ -92,14 +103,20 @@ const isReplyToHiddenCall = (
 const isLink = ({ kind, seq, ballot }: MessagePattern): boolean =>
   kind === undefined && seq === undefined && ballot === undefined;
 
-/** The sender has gone on to the next phase without this receiver. */
+/**
+ * Whether `later` makes `earlier` obsolete, because the sender has sent the same receiver a newer
+ * message about the same slot. That means it has moved on to the next phase.
+ */
 const supersedes = (later: TracedMessage, earlier: TracedMessage): boolean =>
   later.sentEventIndex > earlier.sentEventIndex &&
   later.from === earlier.from &&
   later.to === earlier.to &&
   getMessageSlot(later.message) === getMessageSlot(earlier.message);
 
-/** The receiver's lane already says that such a message is lost. */
+/**
+ * Whether the message was sent to a server that had already crashed. The timeline shows that server
+ * as down, so it is already clear that the message is lost.
+ */
 function isSentToCrashedServer(
   { to, sentEventIndex }: TracedMessage,
   { trace }: TimelineSource,

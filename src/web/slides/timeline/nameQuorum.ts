@@ -2,12 +2,15 @@ import { formatServers } from '#protocols/shared/ruleText';
 import type { Address } from '#simulator/address';
 
 interface QuorumName {
-  /** What its frame says. */
+  /** The short label on the quorum's outline, such as "majority" or "2 of 5". */
   readonly word: string;
   readonly name: string;
 }
 
-/** An author may frame any servers, such as a quorum that is too small. */
+/**
+ * Returns the label and accessible name for a group of outlined servers. An author can outline any
+ * servers, so a group that is not a majority is labelled with its size, such as "2 of 5".
+ */
 export function nameQuorum(servers: readonly Address[], acceptors: readonly Address[]): QuorumName {
   const count = acceptors.filter((one) => servers.includes(one)).length;
   const isMajority = 2 * count > acceptors.length;

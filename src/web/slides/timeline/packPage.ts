@@ -16,14 +16,20 @@ import {
 import type { TimelineWait } from '../../diagrams/timeline/types/marks.ts';
 import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
 
-/** Arrows may stand this much closer together than they were packed. */
+/** The smallest factor by which the timeline may be compressed horizontally to fit its width. */
 const MIN_STRETCH = 0.95;
-/** Keeps the steps of different slides in their order, in em. */
+/**
+ * The minimum horizontal distance between two events, in em. It keeps the events of different
+ * slides in order.
+ */
 const MIN_STEP_GAP = 0.1;
 
 const getWaitKey = ({ lane, from }: TimelineWait): string => `${lane} ${from.step}`;
 
-/** A plan for each model, all with the same positions. Null if they are too wide together. */
+/**
+ * Lays out the timelines of consecutive slides so that each event has the same x position on all of
+ * them. Returns one layout for each model, or null if together they are too wide.
+ */
 export function packPage(
   models: readonly TimelineModel[],
   firstStep: number,

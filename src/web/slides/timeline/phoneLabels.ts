@@ -3,10 +3,12 @@ import { omitParts } from '../../diagrams/timeline/types/marks.ts';
 import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
 
 /**
- * A growing timeline keeps room for later slides, so on a phone a long label would have to leave its
- * arrow. It gives up what the picture says elsewhere.
- * @param stars those of rival choices, which name their values and are the point of the slide
- * @param hasAnswers the run calls a promise an answer
+ * Shortens a timeline's labels for a phone, by dropping details that the diagram shows elsewhere.
+ * This is for timelines that reserve space for later slides, where a long label would not fit
+ * beside its arrow.
+ * @param stars the notes that mark two conflicting chosen values. They name their values, and are
+ *   the point of the slide.
+ * @param hasAnswers whether the lesson calls a promise an "answer"
  */
 export function shortenForPhone(
   model: TimelineModel,
@@ -24,7 +26,11 @@ export function shortenForPhone(
     return omitsBallot ? { ...arrow, lines: omitBallot(lines) } : arrow;
   }
 
-  /** Once an answer with a vote has arrived, another arrow follows it, and its label needs the prepare's room. */
+  /**
+   * Whether to leave out a prepare's arrow to make space for the label of its reply. This applies
+   * once a highlighted reply that reports a vote has arrived, because another arrow then follows
+   * it.
+   */
   function givesWay({ focus, end }: TimelineArrow): boolean {
     const reply = model.arrows.find(
       ({ sent, reportsVotes }) => reportsVotes && sent.step === end.step,
@@ -43,13 +49,19 @@ export function shortenForPhone(
   };
 }
 
-/** Turns "answer 2.S3, accepted 2.S1, a=x" into "answer a=x, in 2.S1". */
+/**
+ * Shortens the label of a promise that reports a vote, for example from "answer 2.S3, accepted
+ * 2.S1, a=x" to "answer a=x, in 2.S1".
+ */
 function shortenAnswer(lines: readonly Label[]): readonly Label[] {
   const [name = [], vote = [], value = [], ...rest] = omitParts(lines, 'tag');
   return [[...name, ...value], [{ text: 'in' }, ...vote.slice(1)], ...rest];
 }
 
-/** A colon takes the ballot's place, or the label would read as "promise nothing". */
+/**
+ * Removes the ballot from a message's label. If more lines follow, a colon replaces the ballot,
+ * because the label would otherwise read "promise nothing".
+ */
 function omitBallot(lines: readonly Label[]): readonly Label[] {
   const [name = [], ...rest] = omitParts(lines, 'tag');
   if (rest.length === 0) return [name];

@@ -10,7 +10,10 @@ import type { TimelineNote } from '../../diagrams/timeline/types/marks.ts';
 import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
 import type { TimelineSlide } from './messageEmphasis.ts';
 
-/** A star for each value of the latest slot that has several. */
+/**
+ * Finds the latest slot in which more than one value was chosen, and returns a ★ note for the
+ * timeline for each of those values.
+ */
 export function listRivalChoices(slide: TimelineSlide): readonly TimelineNote[] {
   const { snapshot, options } = slide;
   if (snapshot.violations.length === 0) return [];
@@ -43,7 +46,7 @@ function createStar(slide: TimelineSlide, slot: number, value: string): Timeline
   };
 }
 
-/** Each star takes the place of whatever else was noted at its event. */
+/** Adds ★ notes to a timeline model. Each replaces any other note at the same event. */
 export function withStars(model: TimelineModel, stars: readonly TimelineNote[]): TimelineModel {
   const others = model.notes.filter(({ at }) => stars.every((star) => star.at.step !== at.step));
   return { ...model, notes: [...others, ...stars].sort((a, b) => a.at.step - b.at.step) };

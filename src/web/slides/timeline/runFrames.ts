@@ -14,7 +14,7 @@ import type { VocabularyName } from '#protocols/shared/vocabulary';
 import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
 import { findStepAfterSlide } from './slideTimeline.ts';
 
-/** What the timeline of one slide or question is built from. */
+/** The inputs from which the timeline of one slide or question is built. */
 export interface Frame {
   readonly source: TimelineSource;
   readonly focusStep: number;
@@ -24,7 +24,10 @@ export interface Frame {
 
 export type ScriptedFrame = Frame & Required<SlideStop>;
 
-/** The slides and questions of a scenario in their order. Empty if the script does not reach them all. */
+/**
+ * Returns the timeline inputs for each slide and question of a scenario, in order. The list is
+ * empty if the script does not reach them all.
+ */
 export function getRunFrames(scenario: Scenario, vocabulary: VocabularyName): ScriptedFrame[] {
   const branch = getScriptedRun(scenario);
   if (!branch) return [];
@@ -32,7 +35,7 @@ export function getRunFrames(scenario: Scenario, vocabulary: VocabularyName): Sc
   const createFrame = (stop: Required<SlideStop>, eventIndex: number): ScriptedFrame => {
     const options = resolveSlideOptions(scenario, stop);
     const snapshot = branch.snapshotAt(eventIndex) as Snapshot;
-    // Events after a slide's own can outdate what it points at.
+    // After the slide's own event, its highlights may no longer apply.
     const isPointing = stop.question?.point || eventIndex === slideEventIndexes[stop.slide];
     return {
       ...stop,

@@ -18,9 +18,12 @@ import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.
 import { listViewerDrops } from './whatIfMessages.ts';
 
 /**
- * A slide's timeline as columns, if its keys ask for them; otherwise null. A what-if also gets
- * *Ballots* once a rival begins, unless it asks about an arrow.
- * @param leftAtEvent where a what-if or an exercise began
+ * Builds a slide's timeline in the *Ballots* or *Instances* view, which draw columns instead of
+ * arrows. Returns null if the slide uses arrows. If the user has changed the run, it also switches
+ * to *Ballots* once a competing ballot begins, unless they dropped a message, which needs its
+ * arrow.
+ * @param leftAtEvent the event at which the user left the script, by changing the run or starting
+ *   an exercise
  */
 export function buildSlideColumns(
   source: TimelineSource,
@@ -74,7 +77,10 @@ function mapColumns(
   };
 }
 
-/** Outlines the marks of the messages that the slide points at, and keeps its slot's column in view. */
+/**
+ * Applies a slide's highlights to the *Instances* view. It outlines the markers of the highlighted
+ * messages, and keeps the column of the slide's slot in view.
+ */
 function pointAtInstances(
   source: TimelineSource,
   model: TimelineModel,
@@ -101,13 +107,19 @@ function pointAtInstances(
   });
 }
 
-/** A mark stands on the lane of the server that a request goes to, and that its reply comes from. */
+/**
+ * Returns the server on whose row a message's marker is drawn in a view of columns. That is the
+ * receiver of a request, or the sender of a reply.
+ */
 function getMarkedLane({ message, from, to }: TracedMessage): Address {
   const isReply = ['promise', 'accepted', 'reject'].includes(describeMessage(message).category);
   return isReply ? from : to;
 }
 
-/** The column in which a message let a server catch up, or else the first of its slot that ends after it was sent. */
+/**
+ * Returns the column of the *Instances* view that a message belongs to. That is the column in which
+ * it let a server catch up, or else the first column of its slot that ends after it was sent.
+ */
 function findColumnOf(traced: TracedMessage, columns: readonly Column[]): Column | undefined {
   const { message, sentEventIndex, endEventIndex } = traced;
   const lane = getMarkedLane(traced);
@@ -128,7 +140,10 @@ function findColumnOf(traced: TracedMessage, columns: readonly Column[]): Column
   );
 }
 
-/** Outlines the marks of the messages that the slide points at, and frames its quorums. */
+/**
+ * Applies a slide's highlights to the *Ballots* view. It outlines the markers of the highlighted
+ * messages and the highlighted quorums.
+ */
 function pointAtMarks(
   source: TimelineSource,
   model: TimelineModel,
@@ -137,7 +152,7 @@ function pointAtMarks(
   function isPointedAt({ message }: ColumnMark): boolean {
     const request = message && source.trace.messages[message.id - 1];
     if (!request) return false;
-    // A mark stands for a request and its reply.
+    // One marker represents both a request and its reply.
     return messages.has(request.id) || messages.has(findReply(source, request)?.id ?? -1);
   }
   return mapColumns(model, (column, all) => {
@@ -152,7 +167,7 @@ function pointAtMarks(
   });
 }
 
-/** Whether all these servers have promised or accepted in a column. */
+/** Whether all the given servers have promised or accepted in this column of the timeline. */
 const hasAgreed = ({ marks }: Column, servers: readonly Address[]): boolean =>
   servers.every((server) =>
     marks.some(({ lane, kind }) => lane === server && (kind === 'promised' || kind === 'accepted')),

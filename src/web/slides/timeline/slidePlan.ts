@@ -14,7 +14,10 @@ import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timeli
 import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
 import { buildSlideTimeline } from './slideTimeline.ts';
 
-/** The slide that ends a growing timeline. It begins anew with a slide that hides its past. */
+/**
+ * Returns the index of the last slide that adds to the same timeline as `slide`. The timeline grows
+ * from slide to slide, and starts afresh at a slide that hides earlier events.
+ */
 export function findLastSlideOfPlan(scenario: Scenario, slide: number): number {
   const slides = getSlides(scenario);
   const next = slides.findIndex((one, i) => i > slide && hidesPast(one));
@@ -29,8 +32,9 @@ function findPlanStart({ slides, slideEventIndexes }: Branch, lastSlide: number)
 }
 
 /**
- * What a growing timeline is laid out from: that of its last slide, with room for the labels and
- * headings of the other slides. Null if the script does not reach that slide.
+ * Builds the final state of a timeline that grows from slide to slide. Earlier slides are laid out
+ * from it, so that their arrows do not move. It is the last slide's timeline, with space for the
+ * other slides' labels and headings. Returns null if the script does not reach that slide.
  */
 export function buildSlidePlan(
   scenario: Scenario,
@@ -52,7 +56,7 @@ export function buildSlidePlan(
   const plan = buildSlideTimeline(
     { scenario, trace, records: branch, eventIndex, snapshot, vocabulary },
     firstStep,
-    // A phone has no room to set aside for notes.
+    // A phone has no space to reserve for notes.
     isPhone ? { ...options, showsNotes: false } : options,
     mergeHighlights(branch),
     null,
@@ -65,8 +69,9 @@ export function buildSlidePlan(
 }
 
 /**
- * A what-if has other events than the script, so it is laid out from its own end.
- * @param atRest the run as it will be if the user does nothing more
+ * Builds the final state of a growing timeline after the user has changed the run. Their events
+ * differ from the script's, so the layout is based on where their own run ends.
+ * @param atRest the run as it will end if the user does nothing more
  */
 export function buildWhatIfPlan(
   atRest: TimelineSource,
@@ -75,10 +80,10 @@ export function buildWhatIfPlan(
   leftAtEvent: number,
   isPhone: boolean,
 ): TimelineModel {
-  // The messages from before the what-if keep the room that they had on the slides.
+  // The messages from before the user's change keep the space that they had on the slides.
   const script = getScriptedRun(atRest.scenario);
   const highlight = script && mergeHighlights(script);
-  // A past that an earlier slide has hidden does not come back.
+  // Events that an earlier slide has hidden stay hidden.
   const start = script ? findPlanStart(script, lastSlide) : 0;
   const firstStep = start > 0 ? Math.min(start, leftAtEvent) : undefined;
   return buildSlideTimeline(
@@ -92,7 +97,10 @@ export function buildWhatIfPlan(
   );
 }
 
-/** The last slide's highlight, with the messages that any slide points at. */
+/**
+ * Returns the last slide's highlight, extended with the messages that any slide of the scenario
+ * highlights.
+ */
 function mergeHighlights({
   slides,
   slideEventIndexes,

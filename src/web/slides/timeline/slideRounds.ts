@@ -45,7 +45,11 @@ export function withRounds(model: TimelineModel, slide: TimelineSlide): Timeline
   };
 }
 
-/** A script may deliver a message at any time, so a round has not failed while it has one in flight. */
+/**
+ * Marks a band (the section of the timeline that shows one round) as still running if the round has
+ * a message in flight. A script may deliver that message at any time, so the round has not failed
+ * yet.
+ */
 function markIfRunning(band: Band, { snapshot }: TimelineSlide): Band {
   const { subject } = band;
   if (subject.kind !== 'attempt') return band;
@@ -65,7 +69,8 @@ const omitValue = (title: Label): Label => title.filter(({ kind }) => kind !== '
 function describeRound(band: Band, slide: TimelineSlide): TimelineBand {
   const { subject } = band;
   const round = describeBand(toColumnSource(slide), band);
-  // Until an accept carries the value, it is only what the proposer wants, which counts as a note.
+  // Until an accept carries the value, it is only the proposer's intention, so it is hidden along
+  // with the notes.
   const isPreparing =
     subject.kind === 'attempt' && subject.attempt.value === null && !round.hasFailed;
   const hidesValue = isPreparing && !slide.options.showsNotes;
@@ -94,7 +99,11 @@ function listPhases(
   }));
 }
 
-/** The vote that completes a tally has its star even if the slide does not point at it. The note has no words, so it shows only with that tally. */
+/**
+ * Returns a ★ note for the vote that completes an accept phase's majority, even if the slide does
+ * not highlight that vote. The note has no text, so it appears only together with the phase's vote
+ * count.
+ */
 function markChoosingVote(
   { kind, tally }: TimelinePhase,
   { arrows, notes }: TimelineModel,
@@ -106,7 +115,11 @@ function markChoosingVote(
   return [{ lane: accept.to, at: accept.end, lines: [], kinds: ['chosen'] }];
 }
 
-/** A caption counts a promise once it is made, and a tally only once it arrives. So the tally waits for the replies. */
+/**
+ * Whether to hide a prepare phase's vote count because replies are still in flight. A caption
+ * counts a promise when it is made, but the count includes it only when it arrives, so the two
+ * would disagree.
+ */
 const awaitsPromise = (
   { tally, messageIds }: TimelinePhase,
   arrows: readonly TimelineArrow[],
@@ -114,7 +127,10 @@ const awaitsPromise = (
   tally.isInProgress &&
   arrows.some(({ id, status }) => messageIds.includes(id) && status === 'pending');
 
-/** A label does not repeat the slot that the title above it names. */
+/**
+ * Removes the slot from the labels of arrows and notes, where the title of their round already
+ * names it.
+ */
 function omitTitledSlots(
   model: TimelineModel,
   bands: readonly Band[],

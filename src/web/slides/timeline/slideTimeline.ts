@@ -40,14 +40,20 @@ import { buildSlideColumns } from './slideColumns.ts';
 import { withRounds } from './slideRounds.ts';
 import { listViewerDrops } from './whatIfMessages.ts';
 
-/** More than fit on a slide, even without labels. */
+/**
+ * The most messages that a slide's timeline includes. This is more than fit on a slide, even
+ * without labels.
+ */
 const MAX_MESSAGES = 60;
 const MAX_PAST_MESSAGES = 24;
 
-/** On a phone, a label fits between so many lanes. */
+/** The most servers for which a label still fits between two rows of the timeline on a phone. */
 const MAX_ROOMY_LANES = 5;
 
-/** The log shows each server's state in a slot. */
+/**
+ * The kinds of notes that the timeline keeps when it is beside the log. Notes on a server's state
+ * in a slot are left out, because the log shows that.
+ */
 const NOTES_BESIDE_LOG: readonly NoteKind[] = [
   'crash',
   'status',
@@ -57,16 +63,20 @@ const NOTES_BESIDE_LOG: readonly NoteKind[] = [
   'progress',
 ];
 
-/** What remains on a slide that hides its notes. */
+/** The kinds of timeline notes that are still shown on a slide that hides its notes. */
 const ESSENTIAL_NOTES: readonly NoteKind[] = ['crash', 'status', 'chosen'];
 
-/** This many of the latest messages are in focus once the viewer has left the script. */
+/**
+ * How many of the latest messages the timeline keeps in focus after the user has left the lesson's
+ * script.
+ */
 const WHAT_IF_MESSAGES = 3;
 
 /**
- * The first event after the last slide before the cursor. A slide on which nothing happens thus
- * keeps the step of the one before it. A what-if or an exercise has no steps, and moves on with its
- * latest messages.
+ * Returns the first event that the timeline treats as new on the current slide. That is the event
+ * after the last slide that comes before the playback position, so a slide on which nothing happens
+ * keeps the previous slide's events. Once the user has left the script, the focus follows the
+ * latest few messages instead.
  */
 export function findFocusStep(
   { lesson, eventIndex, trace }: Pick<SessionState, 'lesson' | 'eventIndex' | 'trace'>,
@@ -96,12 +106,14 @@ export function findStepAfterSlide(
 }
 
 /**
- * What happened in a slide's step, in front of the past.
- * @param stepStart the step's first event
- * @param highlight null if the slide points at nothing
- * @param leftAtEvent where a what-if or an exercise began. What the slide left out before then stays
- * out, but what follows is drawn.
- * @param firstStep where the window begins, if not where the slide by itself would have it
+ * Builds a slide's timeline, which emphasizes the events that are new on the slide and shows
+ * earlier ones as background.
+ * @param stepStart the first event that is new on this slide
+ * @param highlight what the slide highlights, or null if nothing
+ * @param leftAtEvent the event at which the user left the script, by changing the run or starting
+ *   an exercise. Messages that the slide hid before that event stay hidden, but later ones are
+ *   drawn.
+ * @param firstStep the first event to show, if it should differ from the slide's default
  */
 export function buildSlideTimeline(
   source: TimelineSource,
@@ -115,7 +127,7 @@ export function buildSlideTimeline(
   const columns = buildSlideColumns(source, options, highlight, leftAtEvent);
   if (columns) return columns;
 
-  // No slide comes before the first, so the past that it hides is the run's earlier rounds.
+  // On the first slide, "hide the past" means hiding the run's earlier rounds.
   const hidesEarlierRounds = stepStart === 0 && !options.showsPast && !options.isGrowing;
   const focusStep = hidesEarlierRounds ? findLatestRoundStart(source) : stepStart;
   const { trace, eventIndex, snapshot } = source;
@@ -192,13 +204,17 @@ export function buildSlideTimeline(
   const worded = { ...built, arrows, runStart };
   const plain =
     isPhone && options.isGrowing ? shortenForPhone(worded, stars, options.hasAnswers) : worded;
-  // A phone needs its whole picture for the arrows and their labels.
+  // A phone needs the whole diagram for the arrows and their labels, so it gets no round titles.
   if (options.showsRounds && !isPhone) return withRounds(plain, slide);
   const model = options.showsPhases ? { ...plain, phases: getSlidePhases(slide, plain) } : plain;
   return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
 }
 
-/** A slow message that outlives its sender is drawn from its send, or a crashed server would seem to send it. */
+/**
+ * Returns the event at which the oldest drawn message was sent that is still in flight although its
+ * sender has crashed. The timeline must reach back to that event, or the crashed server would seem
+ * to send the message.
+ */
 function findSendBeforeCrash(
   { snapshot, sent }: TimelineSlide,
   drawn: ReadonlyMap<number, Emphasis>,
@@ -209,7 +225,10 @@ function findSendBeforeCrash(
   return sent.find((one) => drawn.has(one.id) && outlivesSender(one))?.sentEventIndex;
 }
 
-/** The phases of the latest slot in view. A slide that hides what is chosen gets none, since a tally would tell. */
+/**
+ * Returns the phase headings and vote counts for the latest slot in the timeline. There are none if
+ * the slide hides what is chosen, because a vote count would give that away.
+ */
 function getSlidePhases(slide: TimelineSlide, { arrows }: TimelineModel): TimelineModel['phases'] {
   const latest = arrows.findLast(
     ({ category, focus }) => focus !== 'past' && (category === 'prepare' || category === 'accept'),
@@ -220,7 +239,11 @@ function getSlidePhases(slide: TimelineSlide, { arrows }: TimelineModel): Timeli
   return getRoundPhases(toColumnSource(slide), slot, arrows);
 }
 
-/** A what-if draws a routine message if it is dropped or changes a cell, and a resend at which it stops. */
+/**
+ * Whether to draw a routine message, such as a heartbeat or a resend, after the user has changed
+ * the run. It is drawn if it was dropped or changed a log cell, or if it is a resend at the current
+ * event.
+ */
 function mattersInWhatIf(one: TracedMessage, slide: TimelineSlide): boolean {
   const { eventIndex, departure, records } = slide;
   const { endEventIndex: end, sentEventIndex, message, fate, to } = one;
@@ -235,7 +258,10 @@ function mattersInWhatIf(one: TracedMessage, slide: TimelineSlide): boolean {
   return !isJsonEqual(getCell(end - 1), getCell(end));
 }
 
-/** With many lanes, a message to the next lane is labelled where "leader" would be. */
+/**
+ * Removes the "leader" label from a server's row if a highlighted message needs the space. With
+ * many servers, the label of a message to the next row is drawn in the same place.
+ */
 function fitSpan(span: TimelineSpan, { sent, pointed, snapshot }: TimelineSlide): TimelineSpan {
   const { kind, lane } = span;
   const isCrowded =
@@ -245,7 +271,10 @@ function fitSpan(span: TimelineSpan, { sent, pointed, snapshot }: TimelineSlide)
   return isCrowded ? { ...span, label: '' } : span;
 }
 
-/** Which servers are acceptors is the topic of a run that changes them. */
+/**
+ * Returns the role labels for each server's row in the timeline. They are shown in runs with a
+ * reconfiguration, where the point is which servers are acceptors.
+ */
 function getLaneRoles({ snapshot, scenario }: TimelineSource): TimelineStyle['laneRoles'] {
   const context = { labels: getProtocolLabels(snapshot.protocol), settings: scenario.cluster };
   return Object.fromEntries(
@@ -298,7 +327,11 @@ function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {
   };
 }
 
-/** The log keeps the results of the past, so beside it one round before the strong messages is enough. */
+/**
+ * Returns the first event that a slide's timeline shows. Beside the log, it reaches back only one
+ * round before the emphasized messages, because the log already shows the results of earlier
+ * rounds.
+ */
 function findFirstStep(slide: TimelineSlide, drawn: ReadonlyMap<number, Emphasis>): number {
   const { options, sent, focusStep, eventIndex, departure } = slide;
   const isScripted = !Number.isFinite(departure);
@@ -326,11 +359,14 @@ function findFirstStep(slide: TimelineSlide, drawn: ReadonlyMap<number, Emphasis
     (start, one) => (one.endEventIndex === start ? one.sentEventIndex : start),
     previous?.sentEventIndex ?? 0,
   );
-  // The step of a run's first slide includes whatever sets the scene.
+  // A run's first slide also covers the events that set the scene, which need not be shown.
   return focusStep === 0 ? roundStart : Math.min(roundStart, stepStart);
 }
 
-/** The client sends nothing in the whole run, or the slide hides all requests and replies. */
+/**
+ * Whether a client has no messages to show on the slide, because it sends nothing in the whole run
+ * or because the slide hides all requests and replies.
+ */
 function isIdleClient(id: number, { options, sent }: TimelineSlide): boolean {
   return (
     hidesCalls(options) ||
@@ -338,7 +374,10 @@ function isIdleClient(id: number, { options, sent }: TimelineSlide): boolean {
   );
 }
 
-/** For example, "proposes" at the start of a round that has no labels. */
+/**
+ * Whether a timeline note belongs only to de-emphasized messages, and so can be left out beside the
+ * log. An example is "proposes" at the start of a round whose arrows have no labels.
+ */
 function isAboutPaleMessages(
   { at, importance }: TimelineNote,
   { sent, options }: TimelineSlide,
@@ -349,7 +388,10 @@ function isAboutPaleMessages(
   return messages.length > 0 && messages.every(({ id }) => drawn.get(id) !== 'strong');
 }
 
-/** On a phone "proposes" may cover arrows, so hiding the labels of its prepares hides it too. */
+/**
+ * Whether a note is the "proposes" at the start of a round whose prepare labels the slide hides. On
+ * a phone such a note is hidden too, because it may cover arrows.
+ */
 function startsUnlabelledRound(
   { at, kinds }: TimelineNote,
   { sent, options }: TimelineSlide,

@@ -36,29 +36,51 @@ import { packPage } from './packPage.ts';
 import { type Frame, getRunFrames, type ScriptedFrame } from './runFrames.ts';
 import { buildSlideTimeline } from './slideTimeline.ts';
 
-/** A run's frames, with the plans that have been asked for so far. */
+/**
+ * The cached timeline inputs for each slide of a scenario, with the layouts computed so far for
+ * each diagram size.
+ */
 interface Run {
-  /** The settings that the frames' labels depend on. */
+  /**
+   * Identifies the settings that the cached labels depend on: the vocabulary, and whether the
+   * screen is a phone.
+   */
   readonly key: string;
   readonly frames: readonly ScriptedFrame[];
   readonly plansBySize: Map<string, Map<Frame, Fit | null>>;
 }
 
-/** A window that is being resized must not leave plans for every size behind. */
+/**
+ * The number of diagram sizes above which the layout cache is cleared. Resizing a window would
+ * otherwise leave layouts behind for every size.
+ */
 const MAX_SIZES = 4;
 
-/** A third named round would leave none of them room for its phases. */
+/**
+ * The most titled rounds that consecutive slides may share in one timeline layout. With a third,
+ * none would have space for its phase headings.
+ */
 const MAX_ROUNDS = 2;
 
 const FORMS = ['inline', 'stacked'] as const;
 
-/** One frame of a page, at a given size. */
+/**
+ * One slide of a page (a group of consecutive slides that share one timeline layout), measured at a
+ * given size.
+ */
 interface Member {
-  /** With all of its past, so that it can be cut where the page begins. */
+  /**
+   * The slide's timeline from the start of the run, so that it can be cut wherever the shared
+   * layout begins.
+   */
   readonly model: TimelineModel;
-  /** Where its page must begin at the latest. */
+  /**
+   * The earliest event that this slide needs to show. The shared layout must begin at or before it.
+   */
   readonly neededStep: number;
-  /** Where it begins if it has the picture to itself. */
+  /**
+   * The event at which this slide's timeline begins if it shares its layout with no other slide.
+   */
   readonly ownStep: number;
   readonly labels: readonly LabelRequest[];
   readonly coveringCount: number;
@@ -82,8 +104,10 @@ function getRun({ scenario, vocabulary }: TimelineSource, isPhone: boolean): Run
 }
 
 /**
- * How a slide's timeline takes its positions from its page. A run that stands between two slides has none.
- * @param shown the frame as it is on the screen, which the editor may have changed
+ * Returns a function that lays out a slide's timeline with the positions of its page (a group of
+ * consecutive slides that share one layout, so that arrows do not move). Returns undefined if the
+ * run is between two slides.
+ * @param shown the slide's timeline inputs as they are on screen, which the editor may have changed
  */
 export function findPage(
   { slide, question = null }: SlideStop,
@@ -93,7 +117,8 @@ export function findPage(
   const { frames, plansBySize } = getRun(shown.source, isPhone);
   const frame = frames.find((one) => one.slide === slide && one.question === question);
   if (frame?.source.eventIndex !== shown.source.eventIndex) return undefined;
-  // A slide that only the user has switched to a timeline says nothing about its past, so it shows all that fits.
+  // If only the user has switched this slide to a timeline, the slide has no settings for it, so
+  // show all that fits.
   if (!frame.options.diagrams.includes('timeline')) return undefined;
   return (own, lanes, options) => {
     // Planning lays out the page's frames, which must not ask for their page in turn.
@@ -115,7 +140,10 @@ export function findPage(
   };
 }
 
-/** The frames around one that have the same diagrams. A slide that hides its past begins anew. */
+/**
+ * Returns the consecutive slides around `frame` that could share its timeline layout, because they
+ * show the same diagrams. A slide that hides earlier events starts a new group.
+ */
 function getNeighbours(frames: readonly ScriptedFrame[], frame: ScriptedFrame): ScriptedFrame[] {
   const getKind = ({ options }: Frame): string => [options.diagrams, options.picture].join();
   const beginsAnew = (one: Frame, i: number): boolean => {
@@ -129,7 +157,10 @@ function getNeighbours(frames: readonly ScriptedFrame[], frame: ScriptedFrame): 
   return frames.slice(start, end < 0 ? undefined : end);
 }
 
-/** A plan for each of the first frames that fit on one page. A frame that is alone needs one only to widen its rounds. */
+/**
+ * Takes as many of the first slides as can share one timeline layout, and returns the layout for
+ * each. If only one slide fits, its layout is null unless it has titled rounds to widen.
+ */
 function fillPage(
   frames: readonly Frame[],
   isPhone: boolean,
@@ -152,8 +183,8 @@ function fillPage(
 function measure(frame: Frame, isPhone: boolean, room: LayoutOptions): Member {
   const own = build(frame, isPhone);
   const { rounds, ...unnamed } = own;
-  // The texts of named rounds must not take a label's place, so the labels are counted without them.
-  // Phases that the slide itself asks for are its point, and stay.
+  // Round titles must not displace a label, so count the labels without them. Phase headings that
+  // the slide explicitly asks for stay.
   const canOmitPhases = rounds !== undefined && !frame.options.showsPhases;
   const alone = layoutTimeline(canOmitPhases ? { ...unnamed, phases: [] } : own, room);
   const model = build(frame, isPhone, 0);
@@ -179,7 +210,10 @@ function measure(frame: Frame, isPhone: boolean, room: LayoutOptions): Member {
   };
 }
 
-/** A reply is not drawn without the broadcast that it answers. */
+/**
+ * Moves a timeline's first event back from `step` if necessary, so that no reply is drawn without
+ * the prepare or accept that it answers.
+ */
 function findPhaseStart({ arrows }: TimelineModel, step: number): number {
   const answered = arrows.filter(({ from, to, sent, end, category }) => {
     const isOpen = sent.step < step && ['prepare', 'accept'].includes(category);
@@ -190,7 +224,10 @@ function findPhaseStart({ arrows }: TimelineModel, step: number): number {
   return min(answered, ({ sent }) => sent.step) ?? step;
 }
 
-/** The labels that lie on another arrow than their own, or could be taken for another's. */
+/**
+ * Counts the labels that overlap an arrow other than their own, or that could be mistaken for
+ * another arrow's label.
+ */
 const countCovering = ({ labels, arrows }: TimelineLayout): number =>
   labels.filter(
     ({ request, box, cost }) =>
@@ -199,8 +236,9 @@ const countCovering = ({ labels, arrows }: TimelineLayout): number =>
   ).length;
 
 /**
- * The models with room for the last round's phases, with room only for the titles, and with neither.
- * That room gives way before any arrow or label does.
+ * Returns variants of the timeline models to try, from the most spacious to the least: with space
+ * for the last round's phase headings, with space only for the round titles, and with neither. That
+ * space is given up before any arrow or label is.
  */
 function listSpacings(
   models: readonly TimelineModel[],
@@ -217,7 +255,10 @@ function listSpacings(
   return [phased, titled.map(omitPhases), models.map(omitPhases)];
 }
 
-/** Null if the members do not fit on one page. */
+/**
+ * Returns one shared timeline layout for a group of consecutive slides, as an entry for each slide.
+ * Returns null if they do not fit together without losing labels.
+ */
 function planPage(
   members: readonly Member[],
   lanes: LaneLayout,

@@ -9,25 +9,41 @@ import { ClickActionsContext } from '../../hooks/clickActionsContext.ts';
 import { useDownload } from '../../hooks/useDownload.ts';
 import { useProtocolTerms } from '../../hooks/useVocabulary.ts';
 
-/** A slide's timeline, as the viewer's clicks on its columns have left it. */
+/**
+ * A slide's timeline after applying the user's clicks on its columns, which can open a column or
+ * pan the view.
+ */
 export interface ShownTimeline {
   readonly model: TimelineModel;
   getColumnAction(target: TimelineTarget): TimelineAction | null;
-  /** Leads back from an opened column to the slide's own picture. */
+  /**
+   * The action that returns from an opened column to the slide's original timeline, or null if no
+   * column is open.
+   */
   readonly wayBack: TimelineAction | null;
 }
 
 interface ColumnView {
-  /** The view lasts for as long as the slide shows this picture. */
+  /**
+   * The timeline model that the user clicked on. Their change lasts only while the slide shows this
+   * model.
+   */
   readonly of: TimelineModel;
   readonly round?: { readonly openSlot: number; readonly lastStep: number };
   readonly pannedBy?: number;
 }
 
-/** A slide's own arrows are built in another way, so a lesson does not begin by downloading this. */
+/**
+ * Downloads the code that draws the messages of a column that the user opens. A slide's own arrows
+ * are built by other code, so a lesson does not need this to start.
+ */
 export const loadRounds = () => import('../../diagrams/timeline/model/focusedTimeline.ts');
 
-/** A click on a column shows its messages, and one on a fold pans. Neither changes the run. */
+/**
+ * Handles clicks on a slide's timeline when it is drawn as columns. Clicking a column shows its
+ * messages, and clicking a fold (a narrow column that replaces hidden ones) pans the view. Neither
+ * changes the run.
+ */
 export function useSlideColumnClicks(
   source: TimelineSource,
   own: TimelineModel,

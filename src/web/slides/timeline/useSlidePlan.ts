@@ -11,7 +11,10 @@ import {
 } from '../../hooks/useSession.ts';
 import { buildSlidePlan, buildWhatIfPlan, findLastSlideOfPlan } from './slidePlan.ts';
 
-/** What a growing timeline will grow into. Null for any other timeline. */
+/**
+ * Returns the final state of a timeline that grows from slide to slide, from which the current
+ * slide is laid out. Returns null for any other timeline.
+ */
 export function useSlidePlan(
   source: TimelineSource,
   options: SlideOptions,
@@ -32,7 +35,8 @@ export function useSlidePlan(
     () => (isWhatIf ? getForecast(record, source, true) : null),
     [isWhatIf, record, source],
   );
-  // A what-if may end before the run rests, and then needs no room for the remainder.
+  // Playback of the user's change may end before the run is idle, and then needs no space for the
+  // later events.
   const session = useDiagramSession();
   const hasStops = isWhatIf && !scenario.challenge && isPageSession(session);
   const lastStop = hasStops ? session.lessonPlayer.findWhatIfEnd() : undefined;

@@ -7,7 +7,10 @@ import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timeli
 
 type WhatIfSource = Omit<TimelineSource, 'vocabulary'>;
 
-/** The messages that a what-if asks about. In an exercise, a drop is only one of many moves. */
+/**
+ * Returns the messages that the user has dropped since leaving the lesson's script. The list is
+ * empty in an exercise, where a drop is only one of many moves and gets no special emphasis.
+ */
 export function listViewerDrops(
   { scenario, trace, records, eventIndex }: WhatIfSource,
   leftAtEvent: number | null,
@@ -20,8 +23,9 @@ export function listViewerDrops(
 }
 
 /**
- * A what-if keeps the slide's slot and messages, and adds the messages that it drops or causes.
- * Those that the slide left out thus stay out.
+ * Returns what to highlight after the user has changed a slide's run. It keeps the slide's slot and
+ * messages, and adds the messages that the user dropped or that their change caused. Other messages
+ * that the slide left out therefore stay out.
  */
 export function getWhatIfHighlight(
   { messages, seq }: SlideHighlight,

@@ -5,15 +5,16 @@ import { DEFAULT_PREFERENCES, type Preferences } from '#engine/session/state/pre
 export interface StoredState {
   readonly preferences: Partial<Preferences>;
   readonly hasProgress: boolean;
-  /** Whether a saved session will be restored. */
+  /** Whether a saved session will be restored, given whether the URL asks for specific content. */
   restoresSession(urlHasContent: boolean): boolean;
 }
 
 export const readOptions = (hash: string): URLSearchParams => new URLSearchParams(repairHash(hash));
 
 /**
- * The link whose first picture fits this address, if the build has one for it. A picture shows a
- * first visit, so this is null if stored state could make the page look different.
+ * Returns the link whose prerendered page can be shown for this URL hash while the app loads.
+ * Prerendered pages show a first visit, so this is null if stored state could make the real page
+ * look different. The build may have no page for the returned link.
  */
 export function getPictureLink(hash: string, stored: StoredState): string | null {
   const options = readOptions(hash);
@@ -35,7 +36,10 @@ export const HOME_LINK = '#view=home';
 
 export const getLessonLink = (scenario: string): string => `#view=stage&scenario=${scenario}`;
 
-/** The theme that the page will start with. An embed ignores the stored one. */
+/**
+ * Returns the theme that the page will start with: the one in the URL, or else the stored one. An
+ * embed ignores the stored theme.
+ */
 export function getStartTheme(hash: string, { preferences }: StoredState): Preferences['theme'] {
   const options = readOptions(hash);
   const asked = options.get('theme');

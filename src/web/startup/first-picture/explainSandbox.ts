@@ -1,6 +1,7 @@
 /**
- * Keeps only the true cause in the message of a page that has not started. A frame that is sandboxed
- * without `allow-same-origin` has no origin, and so can load neither the page's script nor its styles.
+ * Shows only the applicable explanation in the message that appears when the app has not started.
+ * An iframe that is sandboxed without `allow-same-origin` has no origin, so it can load neither the
+ * app's script nor its styles.
  */
 export function explainSandbox(): void {
   const isSandboxed = origin === 'null' && location.protocol !== 'file:';

@@ -25,7 +25,10 @@ const READING_WINDOW: Size = { width: 1280, height: 720 };
 
 type PicturesByLink = Record<string, FirstPicture>;
 
-/** Home, and the title slide of every version of every lesson. */
+/**
+ * Prerenders the pages that are shown while the app loads: the home page, and the title slide of
+ * every version of every lesson.
+ */
 export async function renderPictures(
   fetchText: FetchText,
 ): Promise<Record<'home' | 'presentation', PicturesByLink>> {
@@ -46,7 +49,10 @@ export async function renderPictures(
   };
 }
 
-/** Null if the link opens a later slide, whose diagrams need a browser's layout. */
+/**
+ * Prerenders the page that a link opens. Returns null if the link opens a slide after the title
+ * slide, because its diagrams need a real browser's layout.
+ */
 async function renderPicture(link: string, fetchText: FetchText): Promise<FirstPicture | null> {
   const files = new Set<string>();
   const read: FetchText = (path) => {
@@ -84,7 +90,10 @@ async function renderPicture(link: string, fetchText: FetchText): Promise<FirstP
   return link === HOME_LINK ? picture : { ...picture, readingHtml: render(READING_WINDOW) };
 }
 
-/** Links work without the page's script, but buttons do not. */
+/**
+ * Returns an element's HTML for use as a static page. Buttons are disabled, because unlike links
+ * they do not work until the app's script has loaded.
+ */
 function getStillMarkup(element: HTMLElement): string {
   const copy = element.cloneNode(true) as HTMLElement;
   for (const button of copy.querySelectorAll('button')) button.disabled = true;

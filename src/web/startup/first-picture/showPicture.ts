@@ -44,8 +44,9 @@ function startsInReadingLayout(): boolean {
 }
 
 /**
- * The picture has a closed shadow root, so that nothing mistakes it for the page, and its
- * stylesheets go when it does.
+ * Shows the prerendered page for the current URL, if there is one, while the app loads. It goes in
+ * a closed shadow root, so that scripts do not mistake it for the real page, and so that its
+ * stylesheets are removed with it.
  */
 async function showPicture(): Promise<void> {
   const message = document.querySelector('.page-loading');
@@ -89,7 +90,10 @@ async function showPicture(): Promise<void> {
     addLink(shadow, { rel: 'preload', as: 'fetch', href: getFileUrl(path) });
 }
 
-/** Otherwise the screen's code would be requested only once the page's script has run. */
+/**
+ * Preloads the code of the screen that the URL names. Otherwise that code would be requested only
+ * after the app's main script has run.
+ */
 async function preloadLinkedView(): Promise<void> {
   const view = readOptions(location.hash).get('view') ?? '';
   await whenPageScriptArrived();
@@ -116,7 +120,10 @@ function whenPageScriptArrived(): Promise<void> {
   );
 }
 
-/** If a download fails, the loading message stays, and the page starts all the same. */
+/**
+ * Shows the prerendered page and ignores any error. If a download fails, the loading message stays,
+ * and the app still starts.
+ */
 const tryToShowPicture = (): void => void showPicture().catch(() => {});
 
 applyTheme();

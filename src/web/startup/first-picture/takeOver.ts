@@ -1,4 +1,7 @@
-/** Notes on a picture's host how far the reader has scrolled, and which link has the focus. */
+/**
+ * Records the scroll position and the focused link of the prerendered page on its host element, so
+ * that `takeOver` can restore them in the real page.
+ */
 export function keepPlaceIn(picture: ShadowRoot): void {
   const { dataset } = picture.host as HTMLElement;
   const main = picture.querySelector('main');
@@ -10,7 +13,10 @@ export function keepPlaceIn(picture: ShadowRoot): void {
   });
 }
 
-/** Keeps the reader's place while `render` replaces the first picture, if there is one. */
+/**
+ * Calls `render` to replace the prerendered page, if there is one, with the real app. The scroll
+ * position and the focused link are preserved.
+ */
 export function takeOver(element: HTMLElement, render: () => void): void {
   const host = element.querySelector<HTMLElement>('.first-picture');
   const hasFocus = host === document.activeElement;

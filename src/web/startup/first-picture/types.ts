@@ -1,18 +1,28 @@
-/** The page as a link first shows it, rendered at build time. */
+/** A page prerendered at build time, which is shown for a link while the app loads. */
 export interface FirstPicture {
   readonly html: string;
-  /** A lesson in the reading layout. */
+  /**
+   * The page's HTML in the self-study layout, which a lesson uses in a large window. `html` is for
+   * smaller windows.
+   */
   readonly readingHtml?: string;
   readonly title: string;
-  /** The files of `public` that the page reads before it shows this. */
+  /**
+   * The files in `public` that the app fetches before it can show this page. They are preloaded.
+   */
   readonly files: readonly string[];
 }
 
-/** The downloads of a screen, and the links that have a picture of it. */
+/**
+ * The scripts and styles of one screen, with the links for which that screen has a prerendered
+ * page.
+ */
 export interface PicturedScreen {
-  /** Each link, and the file that holds its `FirstPicture`. */
+  /** Pairs of a link and the URL of the file that holds its prerendered page (a `FirstPicture`). */
   readonly pictureUrls: readonly (readonly [link: string, url: string])[];
   readonly scripts: readonly string[];
-  /** In the order in which they apply, from the page's own stylesheet on. */
+  /**
+   * The URLs of the screen's stylesheets in cascade order, starting with the app's main stylesheet.
+   */
   readonly styles: readonly string[];
 }

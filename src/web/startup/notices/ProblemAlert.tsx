@@ -88,12 +88,18 @@ function OpenSuggestedScenario({
   );
 }
 
-/** Shown after a failure of the app itself. */
+/**
+ * The buttons shown after an error in the app itself. They save the run as a file and, if that can
+ * help, reload the page.
+ */
 function RecoveryActions({ by }: { by: NonNullable<Trouble['recovery']> }) {
   const { saveNow } = useSessionPart('sharing');
   const { showToast } = useSessionPart('notices');
 
-  /** Without a connection, reloading would replace the page with the browser's error. */
+  /**
+   * Saves the run and reloads the page, but only if the server is reachable. Without a connection,
+   * reloading would replace the app with the browser's error page.
+   */
   async function reload(): Promise<void> {
     if (await isPageReachable()) {
       saveNow();

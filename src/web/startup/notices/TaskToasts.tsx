@@ -9,7 +9,7 @@ import './notices.css';
 export function TaskToasts(): ReactNode {
   const checking = useStore(useSessionPart('checkProgress'));
   const saving = useStore(slideSaving, ({ progress }) => progress);
-  // Share shows the same, and covers the toasts.
+  // The *Share* dialog shows the same progress, and covers the toasts.
   const isSharing = useSession(({ form }) => form?.kind === 'share');
   return (
     <>
@@ -20,7 +20,7 @@ export function TaskToasts(): ReactNode {
 }
 
 interface TaskToastProps extends TaskProgress {
-  /** False for a label that changes too often to be spoken. */
+  /** Whether screen readers announce the label. Pass false for a label that changes too often. */
   readonly isAnnounced?: boolean;
 }
 

@@ -11,7 +11,9 @@ import './notices.css';
 
 const loadRecentRuns = () => import('../../dialogs/recent-runs/RecentRunsDialog.tsx');
 
-/** Marks every screen for as long as any work, progress or score is not stored. */
+/**
+ * A warning that stays on every screen while any run, draft, progress or score could not be saved.
+ */
 export function UnsavedWork(): ReactElement {
   const saving = useStore(useSessionPart('sharing').saving);
   const isUnsaved = hasUnsavedWork(saving, useStore(unsavedTexts));

@@ -28,7 +28,10 @@ interface SlideThumbnailProps {
    * lesson.
    */
   readonly snapshot?: Snapshot | null;
-  /** Draws the diagrams only while they are on the screen, for long lists. */
+  /**
+   * Whether to draw the diagrams only while the thumbnail is scrolled into view. Use it in long
+   * lists.
+   */
   readonly isLazy?: boolean;
   /**
    * The step to show if the slide is a figure that builds up in steps. It defaults to the last

@@ -8,7 +8,10 @@ export const DECK_COMMANDS = ['first', 'last', 'next', 'previous'] as const;
 export type DeckCommand = (typeof DECK_COMMANDS)[number];
 export type DeckReply = 'ready' | 'before-first' | 'after-last';
 
-/** Lets a surrounding slide deck step through the embed. The sandbox counts as one slide. */
+/**
+ * Returns the handler for commands from a slide deck in which the app is embedded, such as "next"
+ * and "previous". An embedded sandbox counts as a single slide.
+ */
 export function createDeckNavigation(
   { lessonPlayer, order, layout, exercise }: PageSession,
   send: (reply: DeckReply) => void,

@@ -4,7 +4,10 @@ import { useSessionPart } from '../../../hooks/useSession.ts';
 import { ExerciseButton } from './ExerciseButton.tsx';
 import { ExploreAnswer } from './ExploreAnswer.tsx';
 
-/** Offers the model checker's answer once the student has tried. */
+/**
+ * A button that asks the model checker whether an exercise's goal is reachable, and then its
+ * answer. The button appears only after the student has made a move.
+ */
 export function ExploreQuestion({ attempt }: { readonly attempt: Attempt }) {
   const { ui, showSolution } = useSessionPart('exercise');
   const mode = useStore(ui, (state) => state.mode);

@@ -11,7 +11,7 @@ interface SlidePositionSelectProps {
   onChange(before: number | null): void;
 }
 
-/** Chooses a place between the slides of a playlist. */
+/** A `<select>` for a position in a playlist, such as "Before slide 3" or "At the end". */
 export function SlidePositionSelect(props: SlidePositionSelectProps): ReactElement {
   const { label, length, before, onChange } = props;
   return (

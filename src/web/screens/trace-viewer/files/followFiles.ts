@@ -15,7 +15,10 @@ export interface WatchedFile {
   readonly size: number;
 }
 
-/** Provides files that are being written, and a clock for pacing the reads. */
+/**
+ * A source of log files that are still being written, with a clock for pacing how often they are
+ * read.
+ */
 export interface WatchedFileSource {
   /**
    * Lists the watched files. It resolves to null if the connection to `paxoscope watch` is lost.

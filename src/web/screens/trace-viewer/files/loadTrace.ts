@@ -33,7 +33,10 @@ export interface LoadFailure {
 
 type CheckResult = OpenedTrace | UnrecognizedLog | LoadFailure;
 
-/** Reads the files of a trace. A client history is checked at once. */
+/**
+ * Reads the text of imported log files. If the file turns out to be a history of client calls, it
+ * is checked at once, and that result is returned instead.
+ */
 export async function readFiles(
   context: LoadContext,
   blobs: readonly LogBlob[],

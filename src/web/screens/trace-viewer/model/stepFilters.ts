@@ -106,7 +106,7 @@ function findInterveningMessages(trace: ImportedTrace, violation: ImportedViolat
     .flatMap(({ sent, received }) => [sent, received].filter((step) => step !== null));
 }
 
-/** How many earlier steps of its slot are searched for the causes of a step. */
+/** How many earlier steps in the same slot are searched when looking for a step's causes. */
 const CAUSE_LOOKBACK = 500;
 
 /**

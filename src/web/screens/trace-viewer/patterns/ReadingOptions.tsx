@@ -30,7 +30,10 @@ export function getOfferedPatterns({ patterns }: OpenedTrace): string | null {
   return patterns !== null && linked !== patterns ? linked : null;
 }
 
-/** Shows how the files were interpreted, and lets the user correct that. */
+/**
+ * Shows how the imported log was interpreted, such as its format and which peers are acceptors, and
+ * lets the user correct that.
+ */
 export function ReadingOptions({ imported, runIndex, trace }: Props) {
   const page = usePageSession();
   const { id, files, acceptors: declared, corrections, patterns, watch, log } = imported;

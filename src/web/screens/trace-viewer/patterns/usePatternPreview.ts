@@ -5,7 +5,10 @@ import { useSessionPart } from '../../../hooks/useSession.ts';
 const TYPING_PAUSE_MS = 150;
 
 interface PreviewState {
-  /** The latest preview; null before the first and after an error. */
+  /**
+   * What the patterns matched in the latest preview. It is null before the first preview and after
+   * an error.
+   */
   readonly preview: PatternPreview | null;
   readonly error: string | null;
 }

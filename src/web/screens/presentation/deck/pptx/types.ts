@@ -42,7 +42,9 @@ export interface SlidePicture {
 }
 
 export interface FileSlide {
-  /** The caption, or the heading of a text slide. */
+  /**
+   * The text for the slide's title placeholder: its caption, or the heading of a text-only slide.
+   */
   readonly title: TextBox | null;
   readonly texts: readonly TextBox[];
   readonly picture: SlidePicture | null;

@@ -6,7 +6,7 @@ import { EMPTY_CELL, nameAcceptor, toValue } from './proofModel.ts';
 
 const EARLIER_VALUE = 'Ann';
 const ACCEPTORS = [0, 1, 2];
-/** The majority that promises ballot 2. */
+/** The indexes of the acceptors that promise ballot 2 in the figure. They form a majority. */
 const ASKED = [1, 2];
 
 /**

@@ -10,7 +10,10 @@ export interface PresentationStatus {
   /** The index of the current slide in the playlist. */
   readonly at: number;
   readonly figureStep?: number;
-  /** The script step of the question being shown, or null. */
+  /**
+   * The quiz question that is being shown, identified by its step in the scenario's script, or null
+   * if there is none.
+   */
   readonly asked: number | null;
   readonly isBlank: boolean;
   /**
