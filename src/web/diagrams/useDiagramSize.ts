@@ -4,14 +4,18 @@ import { useResizeObserver } from '../design-system/useElementSize.ts';
 import type { SharedRows } from './rowScale.ts';
 
 interface Measurement extends Size {
-  /** The diagram's share of the picture's width when it was measured. */
+  /**
+   * The diagram's fraction of the combined width of the timeline and the log at the time of the
+   * measurement.
+   */
   readonly share: number;
 }
 
 /**
- * The size that the timeline or the log has after this render, in px. When the edge between them
- * moves, a measurement comes one render late. Both would be laid out twice, and arrows would slide
- * in from a layout that nobody has seen.
+ * Returns a ref for the timeline's or the log's container, and the size in px that the container
+ * will have after this render. The size is predicted, because a measurement arrives one render late
+ * when the boundary between the two moves. Both would then be laid out twice, and arrows would
+ * slide in from a layout that nobody has seen.
  */
 export function useDiagramSize(
   diagram: 'timeline' | 'log',

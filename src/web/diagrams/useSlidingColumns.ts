@@ -2,13 +2,22 @@ import { useLayoutEffect, useRef } from 'react';
 import { useMediaQuery } from '../design-system/useMediaQuery.ts';
 
 export const SLIDE_MS = 400;
-/** A slide that begins during another adds to it, so that the column does not jump. */
+/**
+ * The timing of a column's sliding animation. An animation that starts during another is added to
+ * it, so that the column does not jump.
+ */
 const SLIDE_TIMING = { duration: SLIDE_MS, easing: 'ease-in-out', composite: 'add' } as const;
-/** A column that is nearer than this to its old place, in em, has not moved. */
+/**
+ * A column that has moved by less than this many em counts as not having moved, and is not
+ * animated.
+ */
 const TOLERANCE = 0.3;
 const OVERTAKEN_OPACITY = [1, 0.15, 0.15, 0.15, 1];
 
-/** Whether another column passes this one from left to right. The texts of both would lie on each other on the way. */
+/**
+ * Whether another column passes this one from left to right between two layouts. Their texts would
+ * overlap during the animation.
+ */
 function isOvertaken<Key>(
   key: Key,
   before: ReadonlyMap<Key, number>,
@@ -22,10 +31,10 @@ function isOvertaken<Key>(
 }
 
 /**
- * While a run is being watched, columns that have to make room slide to their new places.
- * One that another overtakes fades meanwhile.
- * @param places where each column is, in em, by a key that it keeps
- * @param findElements the elements that draw a column
+ * Slides columns to their new positions while `isMoving` is true, as it is during slow playback. A
+ * column that another one passes fades out meanwhile.
+ * @param places the x position of each column in em, by a stable key
+ * @param findElements returns the elements that draw a column
  */
 export function useSlidingColumns<Key>(
   places: ReadonlyMap<Key, number>,
@@ -38,7 +47,7 @@ export function useSlidingColumns<Key>(
   useLayoutEffect(() => {
     const before = previous.current;
     previous.current = places;
-    // A run's last event is drawn when playback has already come to rest.
+    // A run's last event is drawn after playback has already stopped.
     const isWatched = isMoving || wasMoving.current;
     wasMoving.current = isMoving;
     if (!isWatched || isMotionReduced) return;

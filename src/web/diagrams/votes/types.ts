@@ -7,8 +7,9 @@ export interface VoteValue {
 /** What one acceptor did in one ballot. */
 export interface VoteCell {
   /**
-   * A `hidden` vote is followed by a later one, a `pending` one is still to be cast, and an
-   * `excluded` cell cannot hold the vote in question.
+   * What the cell shows. A `hidden` vote has been superseded by the acceptor's later vote, a
+   * `pending` vote has yet to be cast, and an `excluded` cell cannot hold the vote that is being
+   * discussed.
    */
   readonly state:
     | 'empty'
@@ -21,16 +22,19 @@ export interface VoteCell {
   readonly value: VoteValue | null;
   /** A word or two under the value. */
   readonly label: string;
-  /** What the acceptor's promise reported, above the value. */
+  /** The vote that the acceptor's promise reported, written above the value. */
   readonly report?: string | undefined;
-  /** A warning on the cell's edge. */
+  /** A warning that is shown as a badge on the cell's edge. */
   readonly mark?: string | undefined;
   readonly hasPromised: boolean;
   /** Whether this vote belongs to a majority that chose its value. */
   readonly isChosen: boolean;
-  /** Whether the text beside the diagram points at this cell. */
+  /** Whether the cell is highlighted, because the text beside the diagram refers to it. */
   readonly isLit: boolean;
-  /** Makes a button of the cell. `isSelected` makes it a toggle. */
+  /**
+   * If set, the cell is a button with this accessible name. If `isSelected` is also set, it is a
+   * toggle button.
+   */
   readonly pick: { readonly name: string; readonly isSelected?: boolean | undefined } | null;
 }
 
@@ -38,7 +42,7 @@ export interface VoteRow {
   readonly ballot: number;
   readonly label: string;
   readonly isActive: boolean;
-  /** The ballot's accept request, under its label. */
+  /** The value that the ballot's accept request proposes, shown under the ballot's label. */
   readonly proposal?:
     | {
         readonly value: VoteValue | null;
@@ -46,7 +50,7 @@ export interface VoteRow {
         readonly mark: string | undefined;
       }
     | undefined;
-  /** One for each acceptor. */
+  /** The row's cells, one for each acceptor. */
   readonly cells: readonly VoteCell[];
 }
 
@@ -55,9 +59,12 @@ export interface VotesModel {
   /** Indexes of the acceptors whose columns are tinted, such as those of a majority. */
   readonly tinted?: readonly number[];
   readonly rows: readonly VoteRow[];
-  /** Names each outlined majority. */
+  /**
+   * One sentence for each chosen value, such as "a=x is chosen in 1.S1", which explains the
+   * outlined majorities.
+   */
   readonly chosen: readonly string[];
   readonly note: string;
-  /** Explains the dot in a cell that has promised. */
+  /** The legend's word for the dot that marks a promise in a cell. */
   readonly promisedLabel: string;
 }

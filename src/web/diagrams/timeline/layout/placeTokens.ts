@@ -90,7 +90,10 @@ export function getTokenBox(token: Omit<PlacedToken, 'rest'>, share: number): Bo
   return { x: x - width / 2, y: y - height / 2, width, height };
 }
 
-/** The paths along which messages move: the arrows, and the lines within columns. */
+/**
+ * Lists the paths along which messages are animated: the arrows, and the vertical lines within
+ * columns.
+ */
 export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly Route[] {
   const routes = arrows.map(
     ({ arrow, ...ends }): Route => ({

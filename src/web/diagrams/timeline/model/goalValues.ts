@@ -8,7 +8,10 @@ import type { TimelineModel } from '../types/timelineModel.ts';
 import { getValuePart } from './arrows/labelParts.ts';
 import type { TimelineSource } from './arrows/timelineSource.ts';
 
-/** The values that a condition wants chosen, proposed or learned, or wants not to be. */
+/**
+ * Lists the values that a puzzle's condition requires to be, or not to be, chosen, proposed or
+ * learned.
+ */
 export function listGoalValues(condition: Condition): readonly Value[] {
   return flattenCondition(condition)
     .flatMap(({ chosen, issued, learned }) => [chosen, issued, learned])
@@ -17,8 +20,9 @@ export function listGoalValues(condition: Condition): readonly Value[] {
 }
 
 /**
- * Makes one label the last to give way for each value of the goal that is never decided: that of its
- * first accept, or else its first note. The log names the decided ones.
+ * Ensures that the timeline names each value of a puzzle's goal that is never decided, by giving
+ * one of its labels top priority. This is the label of its first accept, or else its first note.
+ * The log already shows the decided values.
  */
 export function keepGoalValues(model: TimelineModel, source: TimelineSource): TimelineModel {
   const { scenario, trace, futureTrace } = source;

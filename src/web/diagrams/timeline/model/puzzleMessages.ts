@@ -11,12 +11,16 @@ import type { TimelineOptions } from './arrows/buildTimelineModel.ts';
 import type { TimelineSource } from './arrows/timelineSource.ts';
 import { getVisibleEvents } from './arrows/visibleEvents.ts';
 
-/** A resend of one of these undoes the player's drop, so it is drawn even where it changes nothing. */
+/**
+ * The kinds of message whose resends a puzzle always draws, even if they change nothing, because a
+ * resend undoes the player's drop.
+ */
 const ROUND_REQUESTS: readonly MessageCategory[] = ['prepare', 'accept'];
 
 /**
- * The ids of the messages to draw: the usual ones and every resent prepare or accept, and with each
- * of them the other copies of its broadcast and the message that caused it.
+ * Returns the ids of the messages to draw in a puzzle: the usual ones and every resent prepare or
+ * accept. For each of these, it adds the other copies of its broadcast and the message that caused
+ * it.
  */
 export function listPuzzleMessages(
   source: TimelineSource,
@@ -52,8 +56,8 @@ const listCopies = (
   listMessagesSentAt(trace, sentEventIndex).filter((one) => one.message.kind === message.kind);
 
 /**
- * The ids of the messages that show a bug: a server's message at whose arrival a rule was broken, and a
- * wrong answer to a client.
+ * Returns the ids of the messages that reveal a bug: a server's message whose arrival broke a rule,
+ * and a wrong answer to a client.
  */
 export function listBugMessages(source: TimelineSource): readonly number[] {
   return source.snapshot.violations.flatMap(({ kind, step }) => {

@@ -8,7 +8,10 @@ import { getValuePart } from './arrows/labelParts.ts';
 import { describeDecision } from './arrows/stateChanges.ts';
 import type { TimelineSource } from './arrows/timelineSource.ts';
 
-/** The usual notes up to the event `lastStep`, with those on refused values and on what a bug has done. */
+/**
+ * Adds a puzzle's own notes to the `usual` ones, up to the event `lastStep`. They show values that
+ * a follower refused, and what a bug has done.
+ */
 export function addPuzzleNotes(
   source: TimelineSource,
   usual: readonly TimelineNote[],
@@ -22,7 +25,7 @@ export function addPuzzleNotes(
     kinds.every((kind) => kind === 'status') && added.some((one) => one.at.step === at.step);
   const kept = usual.filter((note) => !isReplaced(note));
   const free = added.filter(({ at }) => kept.every((one) => one.at.step !== at.step));
-  // Where room is short, a star gives way to them, since the log has one too.
+  // If space is short, these notes have priority over a star, since the log shows the star too.
   const demote = (note: TimelineNote): TimelineNote =>
     free.length > 0 && note.importance === 'evidence' ? { ...note, importance: 'essential' } : note;
   return [...kept.map(demote), ...free].sort((a, b) => a.at.step - b.at.step);
@@ -39,7 +42,10 @@ function createNote(
   return [{ lane, at, lines, kinds: ['status'], importance: 'evidence' }];
 }
 
-/** A value that the script gives to a follower is in no message, although the goal may name it. */
+/**
+ * Returns a note for each value that the script gave to a follower, which ignored it. No message
+ * carries such a value, although the puzzle's goal may name it.
+ */
 function noteRefusedValues(source: TimelineSource): readonly TimelineNote[] {
   return source.trace.notables.flatMap(({ kind, eventIndex }) => {
     const event = kind === 'droppedRequest' ? source.records.eventAt(eventIndex) : undefined;
@@ -51,7 +57,10 @@ function noteRefusedValues(source: TimelineSource): readonly TimelineNote[] {
   });
 }
 
-/** One event may break several rules, and gets a note for the first. */
+/**
+ * Returns a note for each event that broke a protocol rule. If one event broke several rules, the
+ * note describes the first.
+ */
 function noteBrokenRules(source: TimelineSource): readonly TimelineNote[] {
   const broken = source.snapshot.violations.filter(({ kind }) => kind === 'rule');
   return broken
@@ -59,7 +68,10 @@ function noteBrokenRules(source: TimelineSource): readonly TimelineNote[] {
     .flatMap((one) => createNote(source, one.step, describeBrokenRule(source, one)));
 }
 
-/** Empty if the messages that the server sent show what it did wrong. */
+/**
+ * Returns the lines of a note that says what a server did wrong, such as "vote lost". Returns none
+ * if the messages that the server sent already show it.
+ */
 function describeBrokenRule(
   { records, vocabulary }: TimelineSource,
   { event, property, step, because }: Violation,

@@ -21,28 +21,46 @@ export interface TimersView {
   readonly from: Micros;
   readonly to: Micros;
   readonly subjects: readonly Timer[];
-  /** The event from which messages are drawn, if that is before the timers' story begins. */
+  /**
+   * The event from which messages are drawn, if that is before the events that the timers are
+   * about.
+   */
   readonly firstStep?: number;
-  /** The latest call, if the picture is about the time that it takes. */
+  /** The latest client call, if the view is about how long that call takes. */
   readonly timedCall?: ClerkCall | undefined;
 }
 
-/** The shares of the timers' span that stay free before the first, and after the last for its messages' labels. */
+/**
+ * The margins of the time axis, as fractions of the time that the timers span. The margin after the
+ * last timer leaves space for its messages' labels.
+ */
 const MARGIN = { before: 0.1, after: 0.2 };
 const MAX_REQUEST_TIMERS = 6;
-/** The axis grows by up to this factor to show when a heartbeat is due. */
+/** The maximum factor by which the time axis is extended to show when the next heartbeat is due. */
 const MAX_STRETCH = 2;
 
-/** An axis about a slow request is at least so many usual delays long, which is enough for a slow leader's round. */
+/**
+ * The minimum length of the time axis when it shows a slow request, in normal message delays. It is
+ * enough for a slow leader's round.
+ */
 const SLOW_REQUEST_DELAYS = 13;
 
-/** An axis about the end of a duel is at least so many delays long, which is enough for a last fixed round and the winning one. */
+/**
+ * The minimum length of the time axis when it shows the end of a duel of proposers, in message
+ * delays. It is enough for the last round with fixed timeouts and for the winning round.
+ */
 const DUEL_DELAYS = 11;
 
-/** More heartbeats than this, one after another, read as a hatch. */
+/**
+ * The maximum number of consecutive heartbeats to draw on one link. More would merge into a hatched
+ * area.
+ */
 export const MAX_BEATS = 20;
 
-/** Where heartbeats are too slow, the leaders' timers for their next ones show by how much. */
+/**
+ * If heartbeats are too infrequent for the timeout, returns the timers for the leaders' next
+ * heartbeats, which show how late those are. Otherwise returns none.
+ */
 export function listDueHeartbeats(source: TimelineSource): readonly PendingTimer[] {
   if (getTimerStory(source).flaw?.limit !== 'heartbeat') return [];
   return source.snapshot.world.timers.filter(({ name }) => name === 'heartbeat');
@@ -57,7 +75,10 @@ export function findTimersView(source: TimelineSource, showsHeartbeats: boolean)
   const hatchSpan = msToMicros(MAX_BEATS * heartbeat);
   const delay = msToMicros(weather.delay[1]);
 
-  /** @param delays how many messages in a row may follow a timeout */
+  /**
+   * Returns a view whose time range covers these timers, with margins.
+   * @param delays how many consecutive message delays to leave space for after a timeout
+   */
   function frame(subjects: readonly Timer[], delays: number): TimersView {
     const from = min(subjects, ({ setAt }) => setAt) ?? now - 10 * delay;
     // A timer that the user has cut short would have run far longer than what follows.
@@ -79,7 +100,10 @@ export function findTimersView(source: TimelineSource, showsHeartbeats: boolean)
     return { from: Math.max(0, from - before), to: to + MARGIN.after * span, subjects };
   }
 
-  /** An axis that holds still for so many delays, and then grows. Timers may run beyond it. */
+  /**
+   * Returns a time range from `start` that stays fixed for `delays` message delays, and then grows
+   * with the clock. Timers may extend beyond it.
+   */
   function frameFrom(start: Micros, delays: number): Pick<TimersView, 'from' | 'to'> {
     const end = Math.max(start + delays * delay, now);
     const margin = (MARGIN.before * (end - start)) / 2;
@@ -124,7 +148,10 @@ export function findTimersView(source: TimelineSource, showsHeartbeats: boolean)
   };
 }
 
-/** The latest request, if it has met a slow server and neither an election nor a later action has taken its place. */
+/**
+ * Returns the latest request if the view should show how a slow server delays it. That is not the
+ * case once an election or a later user action has become the subject.
+ */
 function findSlowRequest(
   source: TimelineSource,
   subjects: readonly Timer[],
@@ -138,7 +165,10 @@ function findSlowRequest(
   return request?.eventIndex === firstStep || hasBusyClient(start.world) ? request : undefined;
 }
 
-/** The view stretched around "now", and moved so that `at` takes the place of "now". */
+/**
+ * Zooms the view's time range around the current time `now`, and then pans it so that `at` is where
+ * `now` was.
+ */
 export function zoomView(view: TimersView, now: Micros, zoom: number, at: Micros): TimersView {
   const from = Math.max(0, at - (now - view.from) / zoom);
   return { ...view, from, to: from + (view.to - view.from) / zoom };

@@ -14,15 +14,19 @@ import { listBugMessages, listPuzzleMessages } from './puzzleMessages.ts';
 import { addPuzzleNotes } from './puzzleNotes.ts';
 
 /**
- * A puzzle with two proposers is won by clicks on both of their rounds. Bands would squeeze the
- * first round, and the usual focus would leave the loser's pale and without labels. A puzzle with
- * clients has bands, unless it asks for this.
+ * Whether the scenario's timeline shows the whole run at once, instead of being divided into
+ * rounds. This applies to a puzzle without clients, and to one that asks for it. The player of such
+ * a puzzle clicks messages of two rival rounds, and the usual view would squeeze the first round
+ * and leave the loser's pale and unlabelled.
  */
 export const isDrawnWhole = (scenario: Scenario): boolean =>
   isPuzzle(scenario) &&
   (scenario.cluster.clerks === 0 || scenario.playback?.growingTimeline === true);
 
-/** Answers that matter only if they complete a majority, or make their receiver send something else. */
+/**
+ * The kinds of reply that matter only if they complete a majority, or make their receiver send
+ * something else.
+ */
 const COUNTED_REPLIES: readonly MessageCategory[] = [
   'promise',
   'accepted',
@@ -32,8 +36,9 @@ const COUNTED_REPLIES: readonly MessageCategory[] = [
 ];
 
 /**
- * A puzzle's short run, without bands. Replies that came too late to matter are pale, and so is what
- * follows a violation of safety. A message that shows the puzzle's bug keeps its label.
+ * Builds the timeline of a puzzle's whole run, without dividing it into rounds. Replies that came
+ * too late to matter are pale, as is everything after a safety violation. A message that reveals
+ * the puzzle's bug keeps its label.
  */
 export function buildWholeRunTimeline(
   source: TimelineSource,
@@ -72,7 +77,7 @@ export function buildWholeRunTimeline(
       noteKinds: ['chosen', 'proposal', 'crash', 'status'],
     },
   });
-  // The puzzle states its bug, so only the harm is marked.
+  // The puzzle already states its bug, so only the resulting safety violation is marked.
   const harm = model.markers.filter(({ kind }) => kind !== 'rule');
   const arrows = model.arrows
     .map(shortenReport)
@@ -82,7 +87,10 @@ export function buildWholeRunTimeline(
   return keepGoalValues({ ...model, arrows, notes, markers: harm, currentStep }, source);
 }
 
-/** With both ballots, the label of a reported vote has three lines, and hides the arrows that follow. */
+/**
+ * Shortens the label of a promise that reports a vote to "promise has a=x". With both ballots, the
+ * label would have three lines and hide the arrows that follow.
+ */
 function shortenReport(arrow: TimelineArrow): TimelineArrow {
   const value = arrow.lines.flat().find(({ kind }) => kind === 'value');
   const name = arrow.lines[0]?.[0];

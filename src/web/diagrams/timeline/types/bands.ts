@@ -7,18 +7,29 @@ import {
 } from './marks.ts';
 
 export interface TimelineBand {
-  /** A `block` stands for bands that repeat, and `earlier` for those that have no room. */
+  /**
+   * What this section of the timeline shows. A `block` summarizes several routine rounds, and
+   * `earlier` is a placeholder for rounds that do not fit.
+   */
   readonly kind: 'round' | 'election' | 'catchUp' | 'block' | 'earlier';
   readonly firstStep: number;
   readonly lastStep: number;
-  /** A transition holds back the title and the result until these steps. */
+  /**
+   * The step at which the round's title appears during an animated transition. `resultStep` is the
+   * step at which its outcome appears.
+   */
   readonly startStep: number;
   readonly resultStep: number;
-  /** From the widest to the narrowest. */
+  /**
+   * The versions of the title above this section of the timeline, from the widest to the narrowest.
+   */
   readonly titles: readonly Label[];
-  /** Its rows are joined where there is room. Empty while the attempt runs. */
+  /**
+   * The rows of the outcome written under the round, such as "★ chosen". They are joined into one
+   * if there is space. The list is empty while the round is still running.
+   */
   readonly result: readonly Label[];
-  /** It gives the band its tint. */
+  /** The value that the round is about, whose colour tints the round's background. */
   readonly value?: LabelPart;
   readonly hasFailed?: boolean;
 }
@@ -31,6 +42,9 @@ export interface ClosedBand extends TimelineBand {
 export const joinRows = (rows: readonly Label[]): Label =>
   rows.length > 0 ? [{ ...rows[0]?.[0], text: getText(rows) }] : [];
 
-/** The accessible name, such as "instance 0 tried a=x: unfinished". */
+/**
+ * Returns the accessible name of a band (the section of the timeline that shows one round), such as
+ * "instance 0 tried a=x: unfinished".
+ */
 export const getBandName = ({ titles, result }: TimelineBand): string =>
   [getText(titles.slice(0, 1)), getText(result)].filter(Boolean).join(': ');

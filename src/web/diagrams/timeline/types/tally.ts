@@ -1,6 +1,6 @@
 import type { Label, Tally } from './marks.ts';
 
-/** From the middle of one dot to that of the next, in em. */
+/** The distance between the centres of two dots in a vote count, in em. */
 export const DOT_SPACING = 0.8;
 
 export const describeShortfall = (missing: number): Label => [
@@ -11,7 +11,10 @@ export const describeBriefShortfall = (missing: number): Label => [
   { text: `needs ${missing}`, tone: 'strong' },
 ];
 
-/** The tally before the replies that a transition still holds back. The same object if there are none. */
+/**
+ * Returns a vote count as it was at `shownStep`, without the replies that an animated transition
+ * has not reached yet. Returns the same object if there are no such replies.
+ */
 export function getTallyAt(tally: Tally, shownStep: number): Tally {
   const steps = tally.steps.filter((step) => step <= shownStep);
   const dots = tally.dots.filter(({ step }) => step <= shownStep);
@@ -20,5 +23,5 @@ export function getTallyAt(tally: Tally, shownStep: number): Tally {
   return { ...tally, steps, dots, isInProgress: tally.isInProgress || awaitsCount };
 }
 
-/** How many more dots the majority needs. */
+/** Returns how many more promises or votes are needed for a majority. */
 export const countMissing = ({ majority, steps }: Tally): number => majority - steps.length;

@@ -1,8 +1,13 @@
 import type { Point } from '#lib/geometry';
 
 /**
- * A message, the moment just after a step on a lane, a closed band's title, a slot's column, a fold, or the
- * mark of what a proposer did without a message.
+ * Something in the timeline that the user can click or focus:
+ * - `arrow`: a message.
+ * - `lane`: the moment just after a step on a server's or client's lane.
+ * - `band`: the title of a collapsed round.
+ * - `ownMark`: a box for something that a server did without a message.
+ * - `column`: a slot's column.
+ * - `fold`: a placeholder for hidden columns or rounds.
  */
 export type TimelineTarget =
   | { readonly kind: 'arrow'; readonly id: number }
@@ -13,15 +18,24 @@ export type TimelineTarget =
       readonly kind: 'column';
       readonly slot: number;
       readonly step: number;
-      /** It stands for the slot's decision, and not for an attempt, a phase or a catch-up. */
+      /**
+       * Whether the column shows the slot's decision, rather than an unfinished proposal, a phase
+       * or a catch-up.
+       */
       readonly isDecision?: boolean;
     }
   | { readonly kind: 'fold'; readonly direction: -1 | 1; readonly pannedBy: number };
 
-/** A place in the plot, and how close to an arrow or a lane it has to be. All in em. */
+/**
+ * The pointer's position in the timeline's drawing area. `reach` is how close it must be to an
+ * arrow or a lane to hit it. All values are in em.
+ */
 export interface Pointer extends Point {
   readonly reach: number;
 }
 
-/** Tells targets apart. The element of a target that takes the focus has it as `data-target`. */
+/**
+ * Returns a string that identifies a click target. The target's focusable element has this string
+ * as its `data-target` attribute.
+ */
 export const getTargetKey = (target: TimelineTarget): string => Object.values(target).join(' ');

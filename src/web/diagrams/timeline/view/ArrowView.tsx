@@ -2,7 +2,7 @@ import type { ReactElement, SVGProps } from 'react';
 import { memoByValue } from '../../../design-system/memoByValue.ts';
 
 interface ArrowViewProps {
-  /** The points of the arrow's line, and of its head or cross. */
+  /** The SVG points of the arrow's line. `tip` has the points of its head or cross. */
   readonly line: string;
   readonly tip: string;
   readonly tooltip: string | undefined;
@@ -11,7 +11,10 @@ interface ArrowViewProps {
   readonly groupProps: SVGProps<SVGGElement>;
 }
 
-/** One message. Most arrows stay as they are from one step to the next, and are then not rendered again. */
+/**
+ * Draws one message's arrow. It is memoized because most arrows do not change from one event to the
+ * next.
+ */
 export const ArrowView = memoByValue(function ArrowView(props: ArrowViewProps): ReactElement {
   const { line, tip, tooltip, isDropped, isClickable, groupProps } = props;
   return (

@@ -7,21 +7,32 @@ import { getArrowPoints } from './paths.ts';
 interface ClosingRoundProps {
   readonly layout: TimelineLayout;
   readonly px: ToPixels;
-  /** The run is playing or in a transition. A seek does neither, and shows its destination at once. */
+  /**
+   * Whether the run is playing or in an animated transition. It is false for a seek, which shows
+   * its destination at once.
+   */
   readonly isMoving: boolean;
 }
 
 interface Closing {
-  /** The last picture in which the round was open. */
+  /** The last layout in which the finished round was still drawn in full. */
   readonly from: TimelineLayout;
-  /** The edge next to the log, in em. */
+  /**
+   * The x position, in em, of the timeline's edge next to the log, towards which the arrows shrink.
+   */
   readonly x: number;
 }
 
-/** A round that was gone sooner, as at a high speed, closes without motion. */
+/**
+ * A round must have been on screen for this long, in ms, to get a closing animation. At a high
+ * playback speed, rounds disappear without one.
+ */
 const MIN_OPEN_MS = 600;
 
-/** When a new story begins, the arrows of the last round shrink towards the log, to show where they went. */
+/**
+ * Animates a finished round as it leaves the timeline. When the next request replaces the round,
+ * its arrows shrink towards the log, to show where the value went.
+ */
 export function ClosingRound({ layout, px, isMoving }: ClosingRoundProps): ReactElement | null {
   const previous = useRef(layout);
   const openedAt = useRef(0);
@@ -61,7 +72,10 @@ export function ClosingRound({ layout, px, isMoving }: ClosingRoundProps): React
   );
 }
 
-/** Null unless the run has gone on to another round. */
+/**
+ * Returns the closing animation for the round in the layout `from`, or null unless the run has
+ * moved on to another round that replaces it.
+ */
 function findClosing(from: TimelineLayout, to: TimelineLayout): Closing | null {
   const slot = from.model.openSlot ?? null;
   const hasGoneOn = to.model.currentStep > from.model.currentStep;

@@ -6,7 +6,10 @@ import { createToPixels } from './LabelText.tsx';
 interface LaneControlsProps {
   readonly lanes: readonly TimelineLane[];
   readonly scale: LaneScale;
-  /** The size of an em in px, and the width of the names in em. */
+  /**
+   * The font size in px. `nameWidth` is the width of the server names at the timeline's left, in
+   * em.
+   */
   readonly fontSize: number;
   readonly nameWidth: number;
   render(lane: number): ReactNode;
@@ -17,7 +20,10 @@ const LANE_REASONS = {
   crashed: 'has crashed, so messages to it are lost. Only what is on its disk survives.',
 } as const;
 
-/** SVG has no buttons, so each lane's controls are HTML that lies over its name. */
+/**
+ * Renders the controls for each server or client as HTML on top of its name in the timeline,
+ * because SVG has no buttons.
+ */
 export function LaneControls(props: LaneControlsProps): ReactElement[] {
   const { lanes, scale, fontSize, nameWidth, render } = props;
   const px = createToPixels(fontSize);

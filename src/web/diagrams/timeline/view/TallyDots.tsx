@@ -5,7 +5,10 @@ import type { ToPixels } from './LabelText.tsx';
 
 interface TallyDotsProps {
   readonly tally: Tally;
-  /** The middle of the row, and the distance between its dots. All in em. */
+  /**
+   * The x position of the centre of the row of dots. Like `y` and `spacing` (the distance between
+   * dots), it is in em.
+   */
   readonly x: number;
   readonly y: number;
   readonly spacing: number;

@@ -4,10 +4,12 @@ import { placeTimelineKey } from '../layout/timelineKey.ts';
 
 interface TimelineKeyProps {
   readonly layout: TimelineLayout;
-  /** The size of the timeline's SVG and of an em, in px. */
+  /** The size of the timeline's SVG, in px. */
   readonly box: { readonly width: number; readonly height: number };
   readonly fontSize: number;
-  /** The widths of the plot and of the names left of it, in em. */
+  /**
+   * The width of the drawing area, in em. `nameWidth` is the width of the server names to its left.
+   */
   readonly width: number;
   readonly nameWidth: number;
 }

@@ -11,7 +11,7 @@ interface TimerProgressProps {
   readonly px: ToPixels;
 }
 
-/** In em. It keeps the filling inside the round ends of its bar. */
+/** The inset, in em, that keeps the progress fill inside the rounded ends of a timer's bar. */
 const INSET = 0.3;
 
 /** Fills the bars of running timers as the clock advances, so that a run that waits does not seem to hang. */

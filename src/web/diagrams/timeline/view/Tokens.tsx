@@ -27,45 +27,63 @@ import { BASELINE, type ToPixels } from './LabelText.tsx';
 import './tokens.css';
 
 export interface TokensHandle {
-  /** The id of the message whose token is at this point of the plot right now. */
+  /**
+   * Returns the id of the in-flight message whose dot or box is currently at this point of the
+   * timeline, or null.
+   */
   findAt(point: Point): number | null;
 }
 
 interface TokensProps {
   readonly tokens: readonly PlacedToken[];
   readonly layout: TimelineLayout;
-  /** Without it, every token rests. */
+  /** The clock or transition that moves the messages. Without it, they stay still. */
   readonly motion: TimelineMotion | undefined;
   readonly px: ToPixels;
   readonly ref: Ref<TokensHandle>;
-  /** Lies between the trails and the tokens. */
+  /** The content to draw above the messages' trails and below the moving messages themselves. */
   readonly children: ReactNode;
 }
 
-/** How far a token has come. */
+/** How far an animated message has travelled. `share` is the fraction of its arrow. */
 interface Position {
   readonly share: number;
-  /** What has moved it last, and that clock's reading then. */
+  /**
+   * What last moved the message: a part of an animated transition, the playback clock, or nothing.
+   * `at` is that transition's progress or the clock's time then.
+   */
   readonly driver: Hop | 'clock' | null;
   readonly at: number;
-  /** The virtual time, and the step that the picture showed. */
+  /**
+   * The virtual time at which the position was computed. `step` is the event that the timeline
+   * showed then.
+   */
   readonly time: number;
   readonly step: number;
   readonly element: Element;
 }
 
-/** A flight that takes less real time than this would only flicker. */
+/**
+ * A message is animated only if its flight lasts at least this many real milliseconds. A shorter
+ * flight would only flicker.
+ */
 const MIN_FLIGHT_MS = 90;
-/** In real time: the least that a message which will not arrive by itself takes to where it waits. */
+/**
+ * The minimum real time, in ms, that a held message takes to move from its sender to the point on
+ * its arrow where it waits.
+ */
 const SET_OUT_MS = 200;
 const DROP_MS = 450;
-/** In em. */
+/** The radius of the dot for a message in flight, in em, for normal and for pale messages. */
 const DOT_RADIUS = { strong: 0.33, pale: 0.2 };
 const REACH = 0.25;
 
 const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
-/** The messages in flight. Each frame moves them by attribute, without a render. */
+/**
+ * Draws the messages in flight as dots or boxes on their arrows. Each animation frame updates their
+ * attributes directly, without a React render.
+ */
 export function Tokens(props: TokensProps): ReactElement {
   const { layout, motion, px, ref } = props;
   const trails = useRef<SVGGElement>(null);
@@ -127,7 +145,8 @@ export function Tokens(props: TokensProps): ReactElement {
         positions.current.set(id, { ...position, element });
         trail.setAttribute('points', getTrailPoints(token, position.share, px));
         element.setAttribute('transform', getTransform(token, position.share, px));
-        // In a merged hop, a message is drawn only between its own sending and arrival.
+        // In a hop that covers both a request and its reply, a message is drawn only between its
+        // own sending and arrival.
         const isAtLane = isMerged && (position.share === 0 || position.share === 1);
         element.setAttribute('visibility', isAtLane ? 'hidden' : 'visible');
       });
@@ -184,7 +203,10 @@ function renderTrail(token: PlacedToken, px: ToPixels): ReactElement {
   );
 }
 
-/** A token is rendered at rest, which is where a prerendered page shows it. */
+/**
+ * Renders the dot or box of a message in flight at its paused position, which is where a
+ * prerendered page shows it.
+ */
 function renderToken(token: PlacedToken, px: ToPixels): ReactElement {
   const { journey, chip, isPale, rest } = token;
   const width = chip ? getPartWidth(chip) : 0;
@@ -217,7 +239,10 @@ function renderToken(token: PlacedToken, px: ToPixels): ReactElement {
   );
 }
 
-/** If a token has gone because its message was dropped, a copy of it goes on to the cross and fades there. */
+/**
+ * Animates a message that was dropped in flight: a copy of its dot or box moves on to the cross
+ * that marks the loss, and fades there.
+ */
 function endAtCross(
   id: number,
   { element, share }: Position,

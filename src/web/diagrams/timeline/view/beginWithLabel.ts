@@ -1,8 +1,9 @@
 import { getText, type Label } from '../types/marks.ts';
 
 /**
- * Puts a control's whole visible label before its name, so that speech control finds the control by
- * what it shows. A name that already begins with the label stays, and a leading symbol is left out.
+ * Prefixes a control's accessible name with its visible label, so that voice control can find the
+ * control by what it shows. A name that already begins with the label is unchanged, and a leading
+ * symbol is omitted.
  */
 export function beginWithLabel(name: string, rows: readonly Label[]): string {
   const words = getText(rows).replace(/^[^\p{L}\d]+|[:\s]+$/gu, '');

@@ -12,7 +12,10 @@ const LOOP_SEGMENTS = 16;
 export const getCrossPoints = (x: number, y: number, r: number): string =>
   [x - r, y - r, x + r, y + r, x, y, x + r, y - r, x - r, y + r].join(' ');
 
-/** The line of an arrow and its tip: a head, or a cross if the message was dropped. It ends `shortfall` before its receiver. */
+/**
+ * Returns the SVG points of an arrow's line and of its tip, which is an arrowhead or, for a dropped
+ * message, a cross. The arrow ends `shortfall` em before its receiver.
+ */
 export function getArrowPoints(
   placed: PlacedArrow,
   lanes: LaneLayout,
@@ -51,5 +54,8 @@ export function getArrowPoints(
 const bezier = (t: number, a: number, b: number, c: number, d: number): number =>
   (1 - t) ** 3 * a + 3 * t * (1 - t) * ((1 - t) * b + t * c) + t ** 3 * d;
 
-/** The sign on the buttons that crash a server, in em around its middle. */
+/**
+ * The SVG path of the power symbol, which marks a crash and is also on the buttons that crash a
+ * server. It is in em, relative to its centre.
+ */
 export const POWER_SIGN = 'M0 -.34V0M-.19 -.2A.29 .29 0 1 0 .19 -.2';

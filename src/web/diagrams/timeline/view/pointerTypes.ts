@@ -3,28 +3,34 @@ import type { TimelineLayout } from '../layout/layout.ts';
 import type { Pointer, TimelineTarget } from '../types/targets.ts';
 import type { TokensHandle } from './Tokens.tsx';
 
-/** What a click will do, and the label that says so beforehand. */
+/** What a click on a part of the timeline will do, with the label that announces it on hover. */
 export interface TimelineAction {
   readonly label: string;
-  /** What else a mouse can do there. */
+  /** A hint about what else the user can do there with a mouse. */
   readonly hint?: string | undefined;
-  /** Given if the click switches something on and off. */
+  /** The current state, if the click toggles something on and off. */
   readonly isPressed?: boolean | undefined;
   perform(): void;
 }
 
 export interface TimelinePointerProps {
   getAction?(target: TimelineTarget): TimelineAction | null;
-  /** One sentence on what happened there, and why. */
+  /** Returns one sentence that says what happened at this part of the timeline, and why. */
   getReason?(target: TimelineTarget): string | null;
-  /** A click on an arrow that has no action, or with Shift. */
+  /** Called for a click on an arrow that has no action, and for a Shift-click on any arrow. */
   onArrowSelect?(id: number): void;
-  /** Likewise on a note or marker, with Shift on a lane, or with null on the background. */
+  /**
+   * Called with the event's step for a click on a note or a marker, or a Shift-click on a lane. It
+   * is called with null for a click on the background.
+   */
   onStepClick?(step: number | null): void;
   onStepDoubleClick?(step: number): void;
-  /** The target under the pointer or the keyboard's focus. It is reported before a menu opens. */
+  /**
+   * Called with the target under the pointer or with the keyboard focus. It is called before a
+   * context menu opens.
+   */
   onPoint?(target: TimelineTarget | null): void;
-  /** The arrow keys have reached the first or last arrow or moment in view. */
+  /** Called when the user presses an arrow key to move past the first or last target in view. */
   onLeaveView?(direction: -1 | 1): void;
 }
 
@@ -32,17 +38,21 @@ export interface Plot {
   readonly layout: TimelineLayout;
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly tokens: RefObject<TokensHandle | null>;
-  /** The size of an em in px, and the widths of the names and of the plot in em. */
+  /**
+   * The font size in px. `nameWidth` and `plotWidth` are the widths of the server names and of the
+   * drawing area, in em.
+   */
   readonly fontSize: number;
   readonly nameWidth: number;
   readonly plotWidth: number;
-  /** In the order in which the keyboard reaches them. */
+  /** The clickable parts of the timeline, in keyboard navigation order. */
   readonly clickable: readonly TimelineTarget[];
 }
 
 /**
- * What the next click acts on. A mouse aims at a position, because the picture may change beneath
- * it. A finger has left the screen by then, so it aims at what it has tapped, as the keyboard does.
+ * What the next click will act on. For a mouse it is a position, because the diagram may change
+ * under the pointer. For a tap or the keyboard it is a fixed target, because nothing hovers over
+ * the diagram.
  */
 export type Aim =
   | { readonly by: 'mouse'; readonly at: Pointer }

@@ -1,8 +1,10 @@
 import { type RefObject, useLayoutEffect } from 'react';
 
 /**
- * Playback removes messages, and the keyboard's focus would fall to the page's body with them. The drawing takes
- * it instead. A neighbour, as `focusRecovery.ts` would choose, would be read out and explained in every round.
+ * Keeps the keyboard focus in the timeline when playback removes the focused message, which would
+ * otherwise send the focus to the page's body. The focus moves to the SVG itself. Moving it to a
+ * neighbour, as `focusRecovery.ts` does, would make a screen reader announce another message in
+ * every round.
  */
 export function useKeptFocus(svg: RefObject<SVGSVGElement | null>): void {
   // This is read while rendering, because a removed element leaves no reliable event.

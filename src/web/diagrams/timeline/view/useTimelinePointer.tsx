@@ -11,9 +11,15 @@ import { getTargetKey } from '../types/targets.ts';
 import { PointerLabel } from './PointerLabel.tsx';
 import type { Aim, Plot, TimelinePointerProps } from './pointerTypes.ts';
 
-/** In em. */
+/**
+ * How close the pointer must be to an arrow or a lane to hit it, in em, for a mouse and for a
+ * finger.
+ */
 const REACH = { mouse: 0.45, touch: 0.9 };
-/** A longer movement, in px, is a drag. */
+/**
+ * If the pointer moves more than this many px between press and release, the gesture is a drag and
+ * not a click.
+ */
 const MAX_CLICK_DISTANCE = 5;
 
 function findData(target: EventTarget | null, name: 'arrow' | 'step' | 'lane'): number | null {
@@ -21,7 +27,7 @@ function findData(target: EventTarget | null, name: 'arrow' | 'step' | 'lane'): 
   return element ? Number(element.getAttribute(`data-${name}`)) : null;
 }
 
-/** The arrow, the step of the note or marker, or the lane's name that an event happened on. */
+/** Returns the id of the message whose arrow or label contains a DOM event's target, or null. */
 export const findArrowId = (target: EventTarget | null): number | null => findData(target, 'arrow');
 export const findStep = (target: EventTarget | null): number | null => findData(target, 'step');
 export const findTargetKey = (target: EventTarget): string | null =>
@@ -30,8 +36,9 @@ export const findTargetKey = (target: EventTarget): string | null =>
 export const findLane = (target: EventTarget | null): number | null => findData(target, 'lane');
 
 /**
- * Pointing, clicking and the keyboard on a timeline. A click acts only on what has been pointed at,
- * so the first tap of a finger shows the label and the second acts.
+ * Handles hovering, clicking and the keyboard on a timeline. A click acts only on a target whose
+ * action label is already showing, so on a touch screen the first tap shows the label and the
+ * second performs the action.
  */
 export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
   const { layout, svg, fontSize, nameWidth, clickable } = plot;
@@ -41,7 +48,10 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
   const isClickable = (id: number): boolean =>
     clickable.some((one) => one.kind === 'arrow' && one.id === id);
 
-  /** A token lies on top of everything, and takes the click of its message. */
+  /**
+   * Returns the click target at the pointer. The dot or box of a message in flight is drawn on top
+   * of everything, so it has priority.
+   */
   function findTargetAt(at: Pointer): TimelineTarget | null {
     const id = plot.tokens.current?.findAt(at) ?? null;
     const hasAction =
@@ -50,13 +60,16 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     return findLaneUnderFinger(at) ?? findTarget(layout, at, isClickable);
   }
 
-  /** Null for a mouse, and where the lane has nothing to offer. */
+  /**
+   * Returns the lane that a finger has tapped directly. Returns null for a mouse, and if a click on
+   * that lane has no action.
+   */
   function findLaneUnderFinger(at: Pointer): TimelineTarget | null {
     const lane = at.reach === REACH.touch ? findTappedLane(layout, at) : null;
     return lane && props.getAction?.(lane) ? lane : null;
   }
 
-  /** The target whose element an event happened on. */
+  /** Returns the clickable target that a DOM element belongs to, or null. */
   function findClickable(element: EventTarget): TimelineTarget | null {
     const key = findTargetKey(element);
     return clickable.find((one) => getTargetKey(one) === key) ?? null;
@@ -66,7 +79,9 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     return one?.by === 'mouse' ? findTargetAt(one.at) : (one?.target ?? null);
   }
 
-  /** The moment on a lane that the arrow keys have reached. */
+  /**
+   * Returns the point in time on a lane that the user has selected with the arrow keys, or null.
+   */
   function getFocusedMoment(): Extract<TimelineTarget, { kind: 'lane' }> | null {
     const shown = aim.getState();
     return shown?.by === 'keyboard' && shown.target.kind === 'lane' ? shown.target : null;
@@ -93,7 +108,8 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     const action = target && !event.shiftKey && props.getAction?.(target);
     if (action) {
       point(null);
-      // A clicker's next key would draw a focus ring around what the mouse has focused.
+      // The next key from a presentation remote would draw a focus ring around what the mouse has
+      // focused.
       const focused = document.activeElement as HTMLElement | null;
       if (event.detail > 0) focused?.blur();
       action.perform();
@@ -135,7 +151,11 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     if (step !== null && target?.kind !== 'arrow') props.onStepDoubleClick?.(step);
   }
 
-  /** Up and down go to the earlier and the later target or, from a lane's name, moment. */
+  /**
+   * Handles the Up and Down keys, which move the focus to the previous or next target. On a lane's
+   * name, they select an earlier or later point in time on that lane. Returns whether the key was
+   * handled.
+   */
   function move(from: EventTarget, direction: -1 | 1): boolean {
     const focused = findClickable(from);
     const lane = findLane(from);
@@ -176,13 +196,16 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     event.stopPropagation();
   }
 
-  /** A lane's name lies above the drawing, so its menu would otherwise be the last target's. */
+  /**
+   * Clears the reported target when the user presses or focuses a lane's name. The name's controls
+   * are outside the SVG, so their context menu would otherwise be that of the previous target.
+   */
   function forgetTargetOnLaneName({ target }: SyntheticEvent): void {
     const isOnLaneName = findLane(target) !== null && !svg.current?.contains(target as Node);
     if (isOnLaneName) props.onPoint?.(null);
   }
 
-  // After a key has changed the picture, something else may be under a pointer that rests.
+  // After a key has changed the diagram, something else may be under a pointer that has not moved.
   useWindowKeys(() => aim.getState()?.by !== 'keyboard' && aim.setState(null, true), {
     capture: true,
   });
@@ -225,7 +248,10 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
   };
 }
 
-/** Whether a click is meant for what the label offers. A finger cannot hit the same moment of a lane twice, so near is enough there. */
+/**
+ * Whether a click confirms the action whose label is showing. On a lane, a nearby tap is enough,
+ * because a finger cannot hit exactly the same point twice.
+ */
 function confirms(aim: Aim, click: Pointer, clicked: TimelineTarget | null): boolean {
   if (!aim || aim.by === 'keyboard') return false;
   const isNear = Math.hypot(aim.at.x - click.x, aim.at.y - click.y) < 2 * click.reach;

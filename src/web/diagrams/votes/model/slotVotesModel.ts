@@ -13,18 +13,24 @@ import { formatAddress } from '#simulator/address';
 import type { VoteCell, VoteRow, VotesModel } from '../types.ts';
 
 export interface SlotVotesOptions {
-  /** Gives the values their colours. */
+  /** The scenario, which determines the values' colours. */
   readonly scenario: Scenario;
   readonly words: VocabularyName;
-  /** Its row is marked, and the votes that its promises report are lit. */
+  /** The ballot whose row is highlighted, together with the votes that its promises report. */
   readonly activeBallot?: Ballot | null;
   readonly showsChosen?: boolean;
   readonly showsReports?: boolean;
-  /** Beyond this, ballots that matter least are left out, and the note counts them. */
+  /**
+   * The maximum number of ballots to show. The least important ones are omitted, and a note counts
+   * them.
+   */
   readonly maxRows?: number;
 }
 
-/** The votes diagram of a slot. A row's `ballot` is its index in `votes.ballots`. */
+/**
+ * Builds the model of a slot's votes diagram, a table of ballots by acceptors. A row's `ballot` is
+ * its index in `votes.ballots`.
+ */
 export function buildSlotVotesModel(votes: SlotVotes, options: SlotVotesOptions): VotesModel {
   const {
     scenario,
@@ -87,7 +93,11 @@ export function buildSlotVotesModel(votes: SlotVotes, options: SlotVotesOptions)
   };
 }
 
-/** Prefers the active ballot and its source, then those that chose, those that proposed, and later ones. */
+/**
+ * Selects `count` ballots to show, in their original order. It prefers the active ballot and the
+ * one whose vote it adopts, then the first that chose a value, then those that proposed one, and
+ * otherwise later ballots.
+ */
 function selectBallots(
   ballots: readonly SlotBallot[],
   active: SlotBallot | undefined,

@@ -14,7 +14,10 @@ import type { Fit } from '../labels/fit.ts';
 import type { StepScale } from '../labels/labelCandidates.ts';
 import { type PlacedArrow, placeArrow } from '../labels/placement.ts';
 
-/** The distance that a dropped message's cross should keep from other arrows, in em. */
+/**
+ * The distance, in em, that the cross (✕) at the end of a dropped message should keep from other
+ * arrows.
+ */
 const CLEARANCE = 0.9;
 /**
  * The weight of a pale (unimportant) arrow, relative to a normal one, when the cross of a dropped
@@ -34,7 +37,10 @@ const MOVES = range(0, MAX_MOVE, STRIDE).flatMap((distance) => [-distance, dista
  */
 const MAX_MOVED = 12;
 
-/** Moves the crosses of dropped messages sideways, off other arrows. Returns the adjusted scale. */
+/**
+ * Moves the crosses (✕) that end dropped messages sideways, so that they do not overlap other
+ * arrows. Returns the adjusted scale.
+ */
 export function moveCrosses(
   { model, xOf, plannedArrows = [] }: Pick<Fit, 'model' | 'xOf' | 'plannedArrows'>,
   lanes: LaneLayout,

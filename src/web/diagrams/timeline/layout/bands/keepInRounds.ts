@@ -13,7 +13,10 @@ import { findPosition, type Obstacles, type PlacedLabel } from '../labels/placem
 import type { Extent } from '../phases/extents.ts';
 import type { PlacedBand } from './placeBands.ts';
 
-/** The gap between a label that has been moved and the edge of its round, in em. */
+/**
+ * The gap, in em, between the edge of a round's background and a label that has been moved inside
+ * it.
+ */
 const MARGIN = 0.15;
 
 /**
@@ -38,7 +41,10 @@ function findOwnRounds(
 
 const isWithin = ({ x, width }: Box, { x1, x2 }: Extent): boolean => x >= x1 && x + width <= x2;
 
-/** Whether a slide needs this label even where its round is too narrow for it. */
+/**
+ * Whether a label is so important to a slide that it stays even if it does not fit within its own
+ * round.
+ */
 const isNeeded = ({ importance, arrow }: LabelRequest): boolean =>
   importance === 'evidence' || importance === 'essential' || arrow?.focus === 'pointed';
 

@@ -4,8 +4,8 @@ import { LINE_HEIGHT } from '../geometry/geometry.ts';
 import { BAR_HEIGHT, MARK_HEIGHT, PANEL_GAP, TALLY_HEIGHT, TEXT_OFFSET } from './columnRows.ts';
 
 /**
- * The minimum distance between lanes, in em, at which the boxes on neighbouring lanes of a column
- * do not touch.
+ * The minimum distance between lanes, in em, at which a column's boxes on neighbouring lanes do not
+ * touch.
  */
 const MIN_GAP = 1.9;
 const MAX_GAP = 8;

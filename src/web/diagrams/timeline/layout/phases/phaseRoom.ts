@@ -59,7 +59,7 @@ export function getPhaseRoom(
     ]),
     listPackedLabels(requests) {
       const kept = omitRepeatedLabels({ requests, reserved: [] }, phases, lanes).requests;
-      // A heading can stand between its own arrows, so a note at the same step chooses its side first.
+      // A heading can go between its own arrows, so a note at the same step chooses its side first.
       const notes = kept.filter(
         ({ kind, step }) => kind === 'note' && headings.some((one) => one.step === step),
       );

@@ -106,7 +106,7 @@ export function placeBrackets(
   return placed.length >= phases.length ? placed : [];
 }
 
-/** The box around a bracket and its name, which no label may cover. */
+/** Returns the box around a phase's bracket and its name, which no label may cover. */
 export function getBracketBox({ x1, x2, box }: PlacedBracket): Box {
   const x = Math.min(x1, box.x);
   const width = Math.max(x2, box.x + box.width) - x;

@@ -110,8 +110,8 @@ const isOfRound = ({ message }: TracedMessage): boolean =>
   ['prepare', 'promise', 'accept', 'accepted', 'reject'].includes(getMessageCategory(message));
 
 /**
- * Whether the message belongs to a loser of the election that opens a run. All leaders of PMMC
- * campaign before the first event, and their messages would bury the winner's.
+ * Whether a message belongs to a loser of the election that starts a run. In PMMC, all leaders
+ * campaign before the first event, and the losers' messages would bury the winner's.
  */
 export function isOfFirstLoser(source: TimelineSource, { message }: TracedMessage): boolean {
   const { trace, eventIndex } = source;

@@ -28,7 +28,10 @@ export function addCitedElections(
   );
 }
 
-/** The message itself if it is a prepare, or the prepare that it answers with a promise. */
+/**
+ * Returns the message with this id if it is a prepare, or the prepare that it answers if it is a
+ * promise.
+ */
 function findPrepare(
   { trace, records, eventIndex }: RunSource,
   id: number,

@@ -38,7 +38,10 @@ export function getPhaseImportance(
   return hasLost ? 'cited' : 'kept';
 }
 
-/** Whether this is the first column in which a leader's accept is rejected for its successor's ballot. */
+/**
+ * Whether this is the first column in which a leader's accept is rejected because of its
+ * successor's higher ballot.
+ */
 export function stopsLeader({ entries }: BallotContext, entry: PhaseEntry): boolean {
   const { phase } = entry;
   const isLeadersAccept = phase.kind === 'accept' && phase.ballot.ownValue === null;

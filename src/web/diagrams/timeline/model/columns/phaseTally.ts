@@ -18,17 +18,23 @@ import { getValuePart } from '../arrows/labelParts.ts';
 import type { TimelineSource } from '../arrows/timelineSource.ts';
 import { wasGivenUp } from './rejections.ts';
 
-// *Messages* and *Ballots* name and count a phase in the same way.
+// The *Messages* and *Ballots* views name and count a phase in the same way.
 
 export const explainBallotName = (ballot: Ballot): string =>
   `Ballot ${formatBallot(ballot)} is ${formatAddress(ballot.server)}’s round ${ballot.round}. The higher round wins, and the server’s number breaks a tie.`;
 
-/** A promise counts once its proposer has it, and a vote as soon as it is cast. */
+/**
+ * Whether a response counts towards the phase's majority. A promise counts once the proposer has
+ * received it, and a vote as soon as it is cast.
+ */
 export function agrees({ kind }: BallotPhase, response: AcceptorResponse): boolean {
   return kind === 'prepare' ? isCountedPromise(response) : isVote(response);
 }
 
-/** The highest ballot for which one of these acceptors has rejected the phase. */
+/**
+ * Returns the highest ballot because of which one of these responses rejects the phase, or
+ * undefined if none does.
+ */
 export function findHigherBallot(
   { ballot }: BallotPhase,
   responses: readonly AcceptorResponse[],
@@ -39,15 +45,19 @@ export function findHigherBallot(
   return greatest(higher, compareBallots);
 }
 
-/** Whether a leader has heard of a higher ballot, which ends its phase whatever the others answer. */
+/**
+ * Whether the phase belongs to a leader that has heard of a higher ballot. That ends the phase,
+ * whatever the other acceptors answer.
+ */
 function isPreempted({ snapshot }: TimelineSource, phase: BallotPhase): boolean {
   const heard = phase.responses.filter(({ replyFate }) => replyFate === 'counted');
   return getProtocol(snapshot.protocol).hasLeader && findHigherBallot(phase, heard) !== undefined;
 }
 
 /**
- * Whether the counted answers, those in flight and the acceptors that have promised nothing higher
- * make a majority. A phase that has been rejected no longer counts on an acceptor that it has missed.
+ * Whether the phase can still reach a majority. It counts the answers received, those in flight,
+ * and the acceptors that have promised nothing higher. Once the phase has been rejected, acceptors
+ * that its request failed to reach no longer count.
  */
 function isWithinReach(
   { snapshot }: TimelineSource,
@@ -74,7 +84,10 @@ function isWithinReach(
   return acceptors.filter(mayCount).length >= majority;
 }
 
-/** Whether a partition has kept the phase from so many acceptors that the others are no majority. */
+/**
+ * Whether a partition kept the phase's request from so many acceptors that the rest are not a
+ * majority.
+ */
 function isInMinority(
   source: TimelineSource,
   { ballot, startedAt, responses, majority }: BallotPhase,
@@ -85,11 +98,17 @@ function isInMinority(
   return !isAuthoredScript && wasCutOff && reached.length < majority;
 }
 
-/** The result of a phase that has ended without a majority, and without a rejection. */
+/**
+ * Returns the result text for a phase that ended with neither a majority nor a rejection. It is "no
+ * majority" if the proposer was in a minority partition, and otherwise `count`.
+ */
 export const describeFailure = (source: TimelineSource, phase: BallotPhase, count: Label): Label =>
   isInMinority(source, phase) ? [{ text: 'no majority', tone: 'fault' }] : count;
 
-/** A leader in a minority never gives up, but once its side has answered it waits in vain. */
+/**
+ * Whether the proposer is in a minority partition and no more replies are in flight. A leader in
+ * that position never gives up, but its phase cannot succeed.
+ */
 function isStuck(source: TimelineSource, phase: BallotPhase): boolean {
   const awaitsReply = phase.responses.some(
     ({ result, replyFate }) => result === 'inFlight' || replyFate === 'inFlight',
@@ -97,7 +116,10 @@ function isStuck(source: TimelineSource, phase: BallotPhase): boolean {
   return !awaitsReply && isInMinority(source, phase);
 }
 
-/** Whether the proposer has given up this phase, has gone on, or has crashed since it began. */
+/**
+ * Whether the proposer has given up this phase, has moved on to the next, or has crashed since the
+ * phase began.
+ */
 function isAbandoned(source: TimelineSource, contest: Contest, phase: BallotPhase): boolean {
   const { trace, eventIndex, snapshot } = source;
   const { ballot, proposal, supersededAt, abandonedAt } = phase.ballot;
@@ -119,7 +141,12 @@ function isAbandoned(source: TimelineSource, contest: Contest, phase: BallotPhas
   return !isAtWork || hasCrashed;
 }
 
-/** @param responses those of the phase that are counted, which in *Ballots* are the ones up to a column */
+/**
+ * Counts a phase's promises or votes, for the row of dots that shows its progress towards a
+ * majority.
+ * @param responses the responses to count. In the *Ballots* view, these are the ones up to the
+ *   column that shows the count.
+ */
 export function getPhaseTally(
   source: TimelineSource,
   contest: Contest,

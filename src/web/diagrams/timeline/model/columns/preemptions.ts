@@ -15,7 +15,10 @@ import {
   listMessageIds,
 } from './columnParts.ts';
 
-/** Adds a column where a leader steps down because of a message that has no mark, such as a heartbeat. */
+/**
+ * Adds a "preempted" column to the *Ballots* view wherever a leader steps down because of a message
+ * that no column shows, such as a heartbeat.
+ */
 export function addPreemptions(source: ColumnSource, model: ColumnsModel): ColumnsModel {
   const { trace, records, eventIndex } = source;
   const drawn = new Set(model.columns.flatMap(({ marks }) => marks.flatMap(listMessageIds)));
@@ -45,7 +48,8 @@ export function addPreemptions(source: ColumnSource, model: ColumnsModel): Colum
       firstStep: step,
       lastStep: step,
       heading: describeNews(source, step, isSentInColumn ? cause : undefined),
-      // In a narrow column, the word of the mark stands upright and reaches into the heading.
+      // In a narrow column, the word "preempted" is written vertically and extends into the
+      // heading.
       brief: { heading: [] },
       marks: [{ lane: server, kind: 'preempted', word: 'preempted', message }],
       ...(isSentInColumn && { proposer: cause.from, line: { kind: 'solid', tone: 'plain' } }),
@@ -66,8 +70,9 @@ export function addPreemptions(source: ColumnSource, model: ColumnsModel): Colum
 }
 
 /**
- * The heading of a preemption's column: the higher ballot of which the leader hears in this step.
- * `drawn` is the message that tells it, if the column shows its sender.
+ * Returns the heading of a preemption's column, which names the higher ballot that the leader hears
+ * of at this step.
+ * @param drawn the message that brings the news, if the column shows its sender
  */
 function describeNews(
   { records, vocabulary }: ColumnSource,
@@ -86,8 +91,9 @@ function describeNews(
 }
 
 /**
- * Ends a leader's thick lane after the column with the message that deposed it. Later columns may
- * have begun before that message arrived, but the lane stays thick only up to its earlier marks in them.
+ * Ends the thick line that marks a leader's lane after the column with the message that deposed the
+ * leader. Later columns may have begun before that message arrived. The line extends into those
+ * only if they show something that the leader did before it.
  */
 function endReignAtCause(
   model: ColumnsModel,
@@ -107,7 +113,10 @@ function endReignAtCause(
   return { ...model, stretches: model.stretches.with(reign, { ...stretch, to: last + 0.5 }) };
 }
 
-/** A preemption is news, unless its leader had won only in passing, or a rejection has already stopped it. */
+/**
+ * Ranks a preemption's column for hiding when space is short. It is kept, unless the leader's
+ * election was superseded at once, or a rejection had already stopped the leader.
+ */
 function rankPreemption(
   earlier: readonly Column[],
   leader: Address,

@@ -1,6 +1,9 @@
 import { type ColumnMark, type ColumnsModel, getMarkStep } from '../../types/columns.ts';
 
-/** If an acceptor rejects a request at this step, outlines its promise or vote for the ballot that it saw. */
+/**
+ * If an acceptor rejects a request at this step, highlights the cause: that acceptor's earlier
+ * promise or vote for the higher ballot.
+ */
 export function outlineRejectionCause(model: ColumnsModel, step: number): ColumnsModel {
   const rejection = model.columns
     .flatMap(({ marks }) => marks)

@@ -11,7 +11,10 @@ const ENDING_RULES = [
   'scout.preempted',
   'commander.preempted',
 ];
-/** With a bug, a leader counts a rejection as a vote. */
+/**
+ * The rules that show that a proposer acted on a rejection. The voting rules are included because a
+ * bug can make a leader count a rejection as a vote.
+ */
 const COUNTING_RULES = [
   ...ENDING_RULES,
   'proposer.noteRejection',
@@ -19,10 +22,16 @@ const COUNTING_RULES = [
   'leader.decide',
 ];
 
-/** Reading an old event may replay it, so that is done once. */
+/**
+ * Caches the ids of the rules that fired when a message arrived, because reading an old event may
+ * replay it.
+ */
 const FIRED_RULES = new WeakMap<TracedMessage, readonly string[]>();
 
-/** Null until the message has arrived. */
+/**
+ * Returns the ids of the protocol rules that fired when this reply arrived, or null if it has not
+ * arrived.
+ */
 function listFiredRules(source: RunSource, reply: TracedMessage): readonly string[] | null {
   if (getMessageFateAt(reply, source.eventIndex) !== 'received') return null;
   const rules =
@@ -36,7 +45,7 @@ function listFiredRules(source: RunSource, reply: TracedMessage): readonly strin
 export const wasIgnored = (source: RunSource, rejection: TracedMessage): boolean =>
   listFiredRules(source, rejection)?.every((rule) => !COUNTING_RULES.includes(rule)) ?? false;
 
-/** A rejection of either phase can make a proposer give up its ballot. */
+/** Whether the proposer gave up this ballot because of a rejection, in either phase. */
 export const wasGivenUp = (source: RunSource, { messages }: ContestBallot): boolean =>
   messages
     .filter(({ message }) => getMessageCategory(message) === 'reject')

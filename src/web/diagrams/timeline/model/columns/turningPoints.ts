@@ -30,7 +30,10 @@ const TURNING_POINTS: readonly SlotEvent['kind'][] = [
 
 export const isTurningPoint = ({ kind }: SlotEvent): boolean => TURNING_POINTS.includes(kind);
 
-/** Whether a fault, a repair or an election comes after the first event and no later than the second. */
+/**
+ * Whether a fault, a repair or an election happened after the event `after` and no later than the
+ * event `until`.
+ */
 export const hasTurningPoint = ({ trace }: RunSource, after: number, until: number): boolean =>
   listBetween(trace.slotEvents, after + 1, until).some(isTurningPoint);
 
@@ -41,7 +44,11 @@ interface Passage {
   readonly arrivedAt: number;
 }
 
-/** Whether a message's sender crashed while it travelled, and nothing else happened that its arrival would have to follow. */
+/**
+ * Whether a message's sender crashed while the message was in flight, and nothing else happened
+ * meanwhile that its arrival must be drawn after. The arrival can then stay in the column in which
+ * the message was sent.
+ */
 export function outlivesSender(source: RunSource, passage: Passage): boolean {
   const { from, to, sentAt, arrivedAt } = passage;
   const events = listBetween(source.trace.slotEvents, sentAt + 1, arrivedAt - 1);
@@ -52,7 +59,10 @@ export function outlivesSender(source: RunSource, passage: Passage): boolean {
   return !range(sentAt + 1, arrivedAt).some((step) => isActiveAt(source, to, step));
 }
 
-/** Whether a server receives or sends anything but routine messages in this step. */
+/**
+ * Whether a server sends or receives a message at this step, not counting routine ones such as
+ * heartbeats.
+ */
 function isActiveAt({ trace, records }: RunSource, server: Address, step: number): boolean {
   const event = records.eventAt(step);
   const received = event?.type === 'deliver' ? trace.messages[event.wire - 1] : undefined;
@@ -64,13 +74,19 @@ function isActiveAt({ trace, records }: RunSource, server: Address, step: number
 export interface TimedMark {
   readonly mark: ColumnMark;
   readonly step: number;
-  /** Takes its place in the first piece, if it belongs to a later one. */
+  /**
+   * The placeholder, such as "late", that is drawn in the broadcast's first column if `mark` moves
+   * to a later column.
+   */
   readonly standIn: Omit<ColumnMark, 'lane'>;
 }
 
 export type ColumnPiece = Pick<Column, 'firstStep' | 'lastStep' | 'marks'>;
 
-/** Divides the marks of a broadcast so that no piece spans a turning point. The first piece is where it was sent. */
+/**
+ * Splits a broadcast's responses into pieces, one for each column, so that no piece spans a fault,
+ * a repair or an election. The first piece is the column in which the broadcast was sent.
+ */
 export function cutAtTurningPoints(
   source: RunSource,
   sender: Address,
@@ -81,7 +97,7 @@ export function cutAtTurningPoints(
   const points = listBetween(source.trace.slotEvents, sentAt + 1, lastStep)
     .filter(isTurningPoint)
     .map(({ eventIndex }) => eventIndex);
-  // The promise that wins an election arrives in the election's own step, and stands before it.
+  // The promise that wins an election arrives in the election's own step, and is drawn before it.
   const countPassed = ({ step }: TimedMark): number => bisectLeft(points, step);
   const isInTime = (one: TimedMark): boolean =>
     countPassed(one) === 0 ||
@@ -102,14 +118,15 @@ export function cutAtTurningPoints(
 
 interface OrderedColumns {
   readonly columns: readonly Column[];
-  /** Converts a position among the entries into one among the columns. */
+  /** Converts a position among the history's entries to a position among the reordered columns. */
   movePosition(position: number): number;
 }
 
 /**
- * The history gives a proposal its entry only once it is clear that it has failed, which may be
- * several turning points after it was made. This moves each column between the two that enclose it.
- * @param entryColumns the columns of each entry
+ * Reorders columns so that each is on the correct side of every fault, repair and election. This is
+ * needed because the history lists a proposal only once it has clearly failed, which may be several
+ * such events after it was made.
+ * @param entryColumns the columns of each history entry
  */
 export function orderAroundTurningPoints(
   entryColumns: readonly (readonly Column[])[],

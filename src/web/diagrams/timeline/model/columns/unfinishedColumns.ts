@@ -43,9 +43,12 @@ import {
 } from './turningPoints.ts';
 
 export interface UnfinishedOptions {
-  /** A slide that asks what a server will propose must not give the answer away. */
+  /**
+   * Whether to hide the value of a proposal that is still in phase 1. A slide that asks what a
+   * server will propose must not give the answer away.
+   */
   readonly hidesOwnValues?: boolean;
-  /** No arrows are drawn, so a round's messages travel along its column. */
+  /** Whether a round's messages are animated along its column, for a view that draws no arrows. */
   readonly showsMessages?: boolean;
 }
 
@@ -64,10 +67,10 @@ export function getRefusedColumn(source: ColumnSource, entry: RefusedEntry): Col
     line: { kind: 'dashed', styleIndex: chip.styleIndex ?? null },
     proposer: server,
   };
-  // The column stands before the turning point, when the slot was not yet lost.
+  // The column is drawn before the fault or election, when the slot was not yet lost.
   if (hasTurningPoint(source, eventIndex, refusedAt))
     return { ...column, footer: [{ text: 'unfinished' }] };
-  // This stands on the proposer's lane, since a footer would be read as a label on the last one.
+  // This goes on the proposer's lane, since a footer would be read as a label of the last lane.
   const label = [{ text: `lost ${terms.position} ${slot}` }];
   return { ...column, marks: [{ lane: server, kind: 'proposed', label }] };
 }
@@ -79,13 +82,18 @@ const getProposerMark = (lane: Address, slot: number): ColumnMark => ({
   label: [{ text: String(slot) }],
 });
 
-/** The furthest phase of a proposal when it was interrupted, and at the end. Undefined if it had sent nothing. */
+/**
+ * The furthest phase that a proposal had reached when it was interrupted, and the furthest that it
+ * reached in the end. Each is undefined if the proposer had sent nothing by then.
+ */
 interface Progress {
   readonly interrupted: BallotPhase | undefined;
   readonly latest: BallotPhase | undefined;
 }
 
-/** Looking back at an old proposal replays events, so that is done once. */
+/**
+ * Caches how far each proposal got, because finding that out for an old proposal replays events.
+ */
 const PROGRESS = new WeakMap<ProposalEvent, Progress & { readonly seenIn: object | undefined }>();
 
 const findFurthest = (phases: readonly BallotPhase[]): BallotPhase | undefined =>
@@ -93,7 +101,8 @@ const findFurthest = (phases: readonly BallotPhase[]): BallotPhase | undefined =
 
 function findProgress(source: ColumnSource, entry: UnfinishedEntry): Progress {
   const { proposal, lastEvent, overtakenAt } = entry;
-  // An event belongs to one branch, so it tells whether the run up to there is still the same.
+  // An event belongs to one branch, so its identity shows whether the run up to there is still the
+  // same.
   const seenIn = source.records.eventAt(lastEvent);
   const known = PROGRESS.get(proposal);
   if (known && known.seenIn === seenIn) return known;
@@ -109,7 +118,10 @@ function findProgress(source: ColumnSource, entry: UnfinishedEntry): Progress {
   return progress;
 }
 
-/** What ends a proposal need not have a column: a leader steps down, or a decision is among a round's arrows. */
+/**
+ * Whether the server is still working on this proposal. It reads the server's state, because the
+ * event that ends a proposal, such as a leader stepping down, may have no column.
+ */
 function isStillProposing({ snapshot }: ColumnSource, { server, slot }: ProposalEvent): boolean {
   const node = snapshot.world.nodes[server - 1];
   if (node?.status !== 'up' || node.state === null) return false;
@@ -117,16 +129,20 @@ function isStillProposing({ snapshot }: ColumnSource, { server, slot }: Proposal
   return mayPropose && isProposingInSlot(node.state, slot);
 }
 
-/** The part of a phase that lies between two turning points. */
+/**
+ * The part of a phase that one column shows. A phase is split into pieces at each fault, repair or
+ * election.
+ */
 interface PhasePiece extends ColumnPiece {
   readonly phase: BallotPhase | undefined;
-  /** It has only the arrivals of requests that an earlier piece has sent. */
+  /** Whether this piece shows only the arrivals of requests that were sent in an earlier piece. */
   readonly isLate: boolean;
 }
 
 /**
- * Usually one column. A proposal that goes on after a fault or an election has one for how far it
- * had come by then, and further ones for what happened afterwards.
+ * Builds the *Instances* columns for a proposal that has not led to a decision. There is usually
+ * one. A proposal that continues after a fault or an election has one column for its progress until
+ * then, and more for what happened afterwards.
  */
 export function listUnfinishedColumns(
   source: ColumnSource,
@@ -171,7 +187,8 @@ function cutPhase(
     .filter(({ acceptor }) => acceptor !== server)
     .flatMap((one) => getTimedMark(source, one, options) ?? []);
   const [first, ...later] = cutAtTurningPoints(source, server, sentAt, [own, ...others]);
-  // The column stands for the proposal's earlier phases too, unless they lie before a turning point.
+  // The column also represents the proposal's earlier phases, unless a fault or an election came in
+  // between.
   const firstStep = hasTurningPoint(source, eventIndex, sentAt) ? sentAt : eventIndex;
   return [
     { ...first, firstStep, phase, isLate: false },
@@ -179,11 +196,16 @@ function cutPhase(
   ];
 }
 
-/** An acceptor that a bug lets keep another value has not voted for this one. */
+/**
+ * Returns a phase's responses, without those of acceptors that kept another value because of a bug.
+ * Such an acceptor has not voted for this value.
+ */
 const listResponses = (phase: BallotPhase | undefined): readonly AcceptorResponse[] =>
   phase?.responses.filter(({ keptValue }) => keptValue === undefined) ?? [];
 
-/** Whether a round whose column ends at another server's decision went on to get its value chosen too. */
+/**
+ * Whether a round whose column ends at another server's decision later got its value chosen too.
+ */
 const outlivesDecision = (
   { trace, snapshot }: ColumnSource,
   { proposal: { slot }, overtakenAt }: UnfinishedEntry,
@@ -251,7 +273,10 @@ function getPieceColumn(
   };
 }
 
-/** For example, "accepted by S1 and S2". */
+/**
+ * Describes who promised or voted, such as "accepted by S1 and S2", for the column's accessible
+ * name.
+ */
 function describeAgreement(
   { terms }: ColumnSource,
   responses: readonly AcceptorResponse[],
@@ -281,14 +306,20 @@ function getTimedMark(
   return { mark: { ...mark, ...journeys }, step: eventIndex, standIn };
 }
 
-/** A proposal's progress is cached, together with its messages as they were then. */
+/**
+ * Returns the current version of a message from the trace. A proposal's progress is cached with its
+ * messages as they were at the time, so those may be out of date.
+ */
 const refresh = ({ trace }: ColumnSource, { id }: TracedMessage): TracedMessage =>
   trace.messages[id - 1] as TracedMessage;
 
 const hasEnded = (source: ColumnSource, { request }: AcceptorResponse): boolean =>
   request !== null && getMessageFateAt(refresh(source, request), source.eventIndex) !== 'underWay';
 
-/** What has become of a message that was still in flight when the run left its column behind. */
+/**
+ * Returns the box for a request that was still in flight when its column ended. It shows what
+ * happened to the request afterwards, such as "arrived late".
+ */
 function getLateMark(source: ColumnSource, response: AcceptorResponse): TimedMark | null {
   const request = refresh(source, response.request as TracedMessage);
   if (request.fate === 'crashed') return null;
@@ -304,7 +335,11 @@ function getLateMark(source: ColumnSource, response: AcceptorResponse): TimedMar
   return { mark, step: request.endEventIndex as number, standIn };
 }
 
-/** A click on a cross or on a message in flight acts on that message. Any other mark opens the column's messages. */
+/**
+ * Returns the box that shows an acceptor's response in a column, or null if there is nothing to
+ * show. The box of a lost or in-flight message carries that message, so that a click acts on it. A
+ * click on any other box opens the column's messages.
+ */
 function getResponseMark(source: ColumnSource, response: AcceptorResponse): ColumnMark | null {
   const { acceptor: lane, result, request, reply, replyFate } = response;
   switch (result) {

@@ -12,12 +12,18 @@ interface MarkShapeProps extends PlacedMark {
   readonly fontSize: number;
 }
 
-/** In em. The lines in a low mark stand closer together than those of a heading. */
+/**
+ * The range of line spacings, in em, for the text in a column's box. The lines in a low box are
+ * closer together than those of a heading.
+ */
 const LINE_PITCH = { least: 1.18, most: 1.35 };
 
 const RADIUS = 0.5;
 
-/** Relative to the mark's middle, so that a new width does not move its text. */
+/**
+ * Draws a server's box or symbol in a column. Coordinates are relative to its centre, so that a
+ * change of width does not move the text.
+ */
 export function MarkShape({ mark, box, lines, fontSize }: MarkShapeProps): ReactElement {
   const px = createToPixels(fontSize);
   const { width, height } = box;
@@ -58,7 +64,10 @@ export function MarkShape({ mark, box, lines, fontSize }: MarkShapeProps): React
   );
 }
 
-/** The ground behind the offer to deliver a reply, which is a box's second line or the end of its only one. */
+/**
+ * Returns the SVG path of the background behind the "deliver reply" action. That action is the
+ * box's second line, or the end of its only line.
+ */
 function getOfferPath({ width, height }: Size, lines: readonly Label[], px: ToPixels): string {
   const right = px(width / 2);
   const bottom = px(height / 2);
