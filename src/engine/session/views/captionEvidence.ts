@@ -15,12 +15,18 @@ import { findHeadlineSlot } from './actingRoles.ts';
 import { findActor, isServer } from './eventServer.ts';
 
 export interface CaptionEvidence extends Evidence {
-  /** The event that the caption describes, if it describes a single one, and what that has achieved. */
+  /**
+   * The index of the event that the caption describes, if it describes a single one. `kind` is what
+   * that event achieved, such as a value being chosen.
+   */
   readonly eventIndex?: number;
   readonly kind?: MilestoneKind;
 }
 
-/** How many waits, drops and holds a script may put between a server's step and its caption. */
+/**
+ * The maximum number of waits, drops and holds that a script may put between a server's step and
+ * the caption about that step.
+ */
 const MAX_STAGING_EVENTS = 20;
 
 export function getEventEvidence(
@@ -48,7 +54,10 @@ export const placeAtPart = (
   kind,
 });
 
-/** What the script points at. Whatever that leaves open comes from the stop at which it speaks. */
+/**
+ * Returns the server, slot and messages that a script's caption is about. They come from the items
+ * that the caption highlights, and otherwise from the event at which the caption appears.
+ */
 export function getPointedEvidence(state: SessionState): CaptionEvidence {
   const { lesson, snapshot, scenario, records } = state;
   const { point } = lesson;
@@ -68,7 +77,10 @@ export function getPointedEvidence(state: SessionState): CaptionEvidence {
   return { ...evidence, server, state: 'min' };
 }
 
-/** The servers at whose part of the log a caption points. */
+/**
+ * Returns the servers for which a caption highlights the given part of their row in the log
+ * diagram.
+ */
 const listOwners = (point: readonly ScriptHighlightTarget[], part: LogPartName): Address[] =>
   point.flatMap((target) =>
     'part' in target && target.part === part ? (parseAddress(target.server) ?? []) : [],

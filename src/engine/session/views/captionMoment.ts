@@ -2,22 +2,34 @@ import { findLastChange } from '../../history/visibleChanges.ts';
 import type { Outcome } from '../../narration/sentences/outcome.ts';
 import type { SessionState } from '../state/state.ts';
 
-/** What a row of the captions' table reads. */
+/** The input to each of the functions that can produce the sandbox's caption. */
 export interface CaptionMoment {
   readonly state: SessionState;
   readonly isScripted: boolean;
-  /** The user has stepped to this very event, rather than played to a stop. */
+  /**
+   * Whether the user has single-stepped to this event, rather than reached it through playback or
+   * *Next phase*.
+   */
   readonly isStepped: boolean;
-  /** Stepped with *Details* open, where each single event keeps its own sentence. */
+  /**
+   * Whether the user has single-stepped to this event with the *Details* panel open. Every event
+   * then gets its own sentence.
+   */
   readonly isInspected: boolean;
-  /** The caption from the rows about events alone, for a row that adds to it. */
+  /**
+   * Returns the caption that the run's events alone would produce, for a caption function that
+   * wants to add to it.
+   */
   describeEvents(): Outcome;
 }
 
-/** A candidate for the caption. Null if it does not apply. */
+/**
+ * A function that can produce the sandbox's caption. It returns null if it does not apply to the
+ * current state.
+ */
 export type CaptionRow = (moment: CaptionMoment) => Outcome | null;
 
-/** The event that the caption is about. */
+/** Returns the index of the event that the caption is about. */
 export function getToldStep({ state, isStepped }: CaptionMoment): number {
   const { captionTopic, eventIndex, records } = state;
   if (typeof captionTopic === 'object') return captionTopic.eventIndex;

@@ -22,8 +22,9 @@ export function isTargetHighlighted(
 }
 
 /**
- * Returns undefined if no highlights remain.
- * @param traced the messages of the branch, for those that are no longer in flight
+ * Adds the target to a slide's highlights, or removes it if it is already highlighted. Returns
+ * undefined if no highlights remain.
+ * @param traced all the messages of the branch, needed to find those that are no longer in flight
  */
 export function toggleHighlightTarget(
   snapshot: Snapshot,
@@ -73,7 +74,10 @@ export function toggleQuorumHighlight(
   return [...others, ...[...apart].map((server) => ({ server }))];
 }
 
-/** A quorum reduced to one server becomes a plain server highlight. */
+/**
+ * Returns a slide's highlights without the target, or undefined if none remain. A quorum that is
+ * reduced to one server becomes a plain server highlight.
+ */
 function without(
   snapshot: Snapshot,
   point: readonly ScriptHighlightTarget[],

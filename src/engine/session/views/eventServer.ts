@@ -2,7 +2,10 @@ import { type Address, CLERK_ADDRESS_BASE } from '#simulator/address';
 import type { BranchRecords } from '../../history/branchRecords.ts';
 import type { RunTrace } from '../../history/runTrace.ts';
 
-/** For a message that did not arrive, its intended receiver. */
+/**
+ * Returns the server at which an event happened, or null if there is none. For a message that did
+ * not arrive, it returns the intended receiver.
+ */
 export function getEventServer(
   eventIndex: number,
   trace: RunTrace,
@@ -17,7 +20,10 @@ export function getEventServer(
 
 export const isServer = (address: Address): boolean => address > 0 && address < CLERK_ADDRESS_BASE;
 
-/** The server or client at which an event happened. No server handles a crash, so its record names none. */
+/**
+ * Returns the server or client at which an event happened. For a crash it reads the event itself,
+ * because no node handles a crash and so the event's outcome names none.
+ */
 export function findActor(eventIndex: number, records: BranchRecords): Address | null {
   const event = records.eventAt(eventIndex);
   return event?.type === 'crash' ? event.node : (records.recordAt(eventIndex)?.node ?? null);

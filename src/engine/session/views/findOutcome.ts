@@ -30,20 +30,29 @@ import { canApplySlot } from '../../snapshot/logMarkers.ts';
 import type { CurrentBranchReader } from '../state/currentBranchReader.ts';
 import type { SessionState } from '../state/state.ts';
 
-/** The caption is read on every change of the session's state. */
+/**
+ * Caches the outcome of each snapshot, because the caption is read on every change of the session's
+ * state.
+ */
 const OUTCOMES = new WeakMap<
   Snapshot,
   { readonly scope: OutcomeScope; readonly outcome: Outcome | null }
 >();
 
-/** What follows: nothing, the story's last messages or a script's next action, or another milestone of the story. */
+/**
+ * What follows a point in the run:
+ * - `nothing`: the run is idle.
+ * - `ending`: only the last messages of the current request, or the next action.
+ * - `milestone`: another event that gets its own caption.
+ */
 type Sequel = 'nothing' | 'ending' | 'milestone';
 
 const SEQUELS = new WeakMap<Snapshot, Sequel>();
 
 /**
- * What came of the run, if its story ends at the cursor. An outcome is told only there, so that no
- * later stop has to repeat it. That depends only on the run up to the cursor, however the user got there.
+ * Returns the caption that sums up what came of the recent requests and faults, if they have
+ * finished playing out at the cursor. Otherwise it returns null, so that the outcome is reported
+ * only once. The result depends only on the run up to the cursor, not on how the user got there.
  */
 export function findOutcome(state: SessionState): Outcome | null {
   const { trace, eventIndex, snapshot, captionTopic, records } = state;
@@ -78,10 +87,11 @@ export function findOutcome(state: SessionState): Outcome | null {
     return endsRecovery
       ? cite(describeViolation(brokenRule, snapshot.protocol), { slot: brokenRule.proof.position })
       : null;
-  // A run that nobody has touched is described event by event. Setting up its log counts as touching it.
+  // A run without actions or requests is described event by event. Setting up its log counts as an
+  // action.
   const isDisturbed = trace.actions.length > 0 || state.scenario.prelude !== undefined;
   if (!isKnownToEnd && !isDisturbed && explanation.requests.length === 0) return null;
-  // Garbage collection follows the outcome, and is the news of its own stops.
+  // Garbage collection comes after the outcome, and has captions of its own.
   const isCollecting =
     !endsRecovery && (isCollectionStop({ milestone }) || endsWithCollection(records, eventIndex));
   if (isCollecting && (!isKnownToEnd || !isDisturbed)) return null;
@@ -97,13 +107,20 @@ export function findOutcome(state: SessionState): Outcome | null {
   return outcome ?? (isCollecting ? null : describePlainResult(scope, records));
 }
 
-/** A puzzle about Min is told by what became of Min, whatever else its faults did. */
+/**
+ * Returns the outcome of a puzzle whose goal is about Min, or null for any other run. It describes
+ * what happened to Min, whatever else the faults did.
+ */
 function describePuzzleGoal(scope: OutcomeScope): Outcome | null {
   const sentence = describeMinGoal(scope);
   return sentence && { ...sentence, text: toSentence(sentence.text) };
 }
 
-/** Whether the run rests at the cursor. An answer also ends its story if no further milestone follows in it. */
+/**
+ * Whether the recent requests and faults have finished playing out at the cursor. This is true if
+ * the run is idle, or if a client has just got its reply and nothing that gets its own caption
+ * follows from it.
+ */
 function endsStory(state: SessionState, isAtAnswer: boolean): boolean {
   const { eventIndex, snapshot, records } = state;
   // The next stop lies beyond the whole catch-up, which a step should not have to simulate.
@@ -145,7 +162,11 @@ function findSequel(cursor: RunCursor): Sequel {
   return 'nothing';
 }
 
-/** A run that has rested has had its outcome, so what was over by then is no news after the next action. */
+/**
+ * Returns the requests and actions that the outcome caption should cover. If the run was idle
+ * before one of the actions, its outcome was reported then, so whatever had finished by that point
+ * is left out.
+ */
 function findScope(source: ExplainedRun, records: CurrentBranchReader): OutcomeScope {
   const { run } = records.getCurrentRun();
   const listOpenRequests = ({ eventIndex }: Action): ExplainedRun['requests'] =>
@@ -156,17 +177,20 @@ function findScope(source: ExplainedRun, records: CurrentBranchReader): OutcomeS
     const before = action.eventIndex - 1;
     return !areAllOpen && isAtRest({ ...records, eventIndex: before, length: before });
   }
-  // Nothing has come of a fault before the first action, so that one needs no look ahead.
+  // No outcome can precede the first action, so that action needs no look ahead.
   const start = source.actions.slice(1).findLast(followsOutcome);
   if (!start) return getOutcomeScope(source, run);
-  // A request that is still open keeps its whole story.
+  // A request that is still open is described from its beginning.
   const requests = listOpenRequests(start);
   if (requests.length > 0) return getOutcomeScope({ ...source, requests }, run);
   const actions = source.actions.slice(source.actions.indexOf(start));
   return getOutcomeScope({ ...source, actions }, run, start.eventIndex);
 }
 
-/** A run without a fault ends on the sentence of its answer, its decision or, if no attempt has followed, its election. */
+/**
+ * Returns the outcome caption for a run without faults. It is the description of the event that
+ * completed the request or, if there is none, of an election that no later round has followed.
+ */
 function describePlainResult(scope: OutcomeScope, records: CurrentBranchReader): Statement | null {
   const [request] = scope.requests;
   const hasEnded = request !== undefined && Number.isFinite(request.endedAt);

@@ -11,20 +11,32 @@ import { getStops, type Stop } from '../../narration/stops/stops.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { CurrentBranchReader } from '../state/currentBranchReader.ts';
 
-/** The run as it will be at rest if the user does nothing. It is simulated, and never recorded. */
+/**
+ * The run as it will be once it becomes idle, if the user does nothing. It is simulated ahead so
+ * that the timeline can be laid out in advance, and is never recorded in the branch.
+ */
 export interface Forecast extends RunSource {
   readonly records: BranchRecords;
   readonly run: Run;
-  /** Where Next phase stops, from the latest request on. */
+  /** The points at which *Next phase* pauses, from the latest request on. */
   readonly stops: readonly Stop[];
 }
 
-/** A run that takes longer to rest has no forecast. */
+/**
+ * The maximum number of events that a forecast covers. A run that takes longer to become idle has
+ * no forecast.
+ */
 const MAX_STEPS_TO_REST = 400;
-/** The further steps show whether it stays at rest, or retries in vain. */
+/**
+ * The maximum number of events to simulate for a forecast. Those beyond `MAX_STEPS_TO_REST` only
+ * show whether the run stays idle or keeps retrying in vain.
+ */
 const MAX_STEPS = MAX_STEPS_TO_REST + MAX_ROUTINE_EVENTS;
 
-/** The lists of a trace that grow with the run and have indexes, which a forecast must not build anew. */
+/**
+ * The lists in a run's trace that grow with the run and have cached indexes. A forecast's copies of
+ * them must reuse those indexes rather than rebuild them.
+ */
 const LONG_LISTS = ['messages', 'notables', 'slotEvents', 'attempts', 'choices'] as const;
 
 interface Attempt {
@@ -36,8 +48,9 @@ interface Attempt {
 const LATEST_ATTEMPTS = new WeakMap<CurrentBranchReader, Attempt>();
 
 /**
- * The same object is returned for as long as the run follows it.
- * @param mayBegin whether to simulate if there is no forecast yet
+ * Returns the run as it will be once it becomes idle, or null if that is not known. It returns the
+ * same object for as long as the run follows that forecast.
+ * @param mayBegin whether to simulate a new forecast if there is no valid one
  */
 export function getForecast(
   record: CurrentBranchReader,
@@ -72,10 +85,14 @@ function isOnCourse(
   );
 }
 
-/** The steps after the cursor that belong in the current picture. */
+/**
+ * Yields the events after the cursor that belong in the current timeline. It stops at the user's
+ * next request or action, or after `MAX_STEPS` events.
+ */
 function* readAhead(record: CurrentBranchReader, start: RunSource): Generator<BranchStep> {
   for (const step of record.stepsAfter(start.eventIndex)) {
-    // The next request gets a picture of its own, but a fault that a what-if has kept is part of this one.
+    // The next request gets a timeline of its own, but a fault that a what-if repeats is part of
+    // this one.
     const beginsRequest = step.after.facts.calls.length > step.before.facts.calls.length;
     const isUnknownAction = isAction(step) && !start.trace.actions.includes(step.eventIndex);
     const isUsers = (beginsRequest || isUnknownAction) && !step.experiment;
@@ -84,7 +101,10 @@ function* readAhead(record: CurrentBranchReader, start: RunSource): Generator<Br
   }
 }
 
-/** The stops around the cursor, and the steps after it that had to be read to find the last one. */
+/**
+ * Returns the points around the cursor at which *Next phase* pauses, and the events after the
+ * cursor that had to be simulated to find the last of them.
+ */
 function lookAhead(
   record: CurrentBranchReader,
   start: RunSource,

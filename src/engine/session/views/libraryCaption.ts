@@ -8,12 +8,18 @@ import type { Outcome } from '../../narration/sentences/outcome.ts';
 import type { CaptionEvidence } from './captionEvidence.ts';
 import { type CaptionMoment, getToldStep } from './captionMoment.ts';
 
-/** The answer of the Status that the user has just called. */
+/**
+ * Returns the caption that gives the answer to the user's call of Status, or null if the user has
+ * not just called it.
+ */
 export function tellStatus({ state: { statusCall, snapshot } }: CaptionMoment): Outcome | null {
   return statusCall && describeStatus(statusCall, snapshot);
 }
 
-/** The caption of a Start or a Done, while that call is the event that the caption is about. */
+/**
+ * Returns the caption for a call of Start or Done, if that call is the event being described.
+ * Returns null otherwise.
+ */
 export function tellLibraryCall(moment: CaptionMoment): Outcome | null {
   const { records, eventIndex, scenario } = moment.state;
   const call = findLatestCall(moment.state);

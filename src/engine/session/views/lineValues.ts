@@ -9,22 +9,28 @@ import { formatAddress } from '#simulator/address';
 import type { Snapshot } from '../../scenario/run.ts';
 import { getServerContext, getServerView } from '../../snapshot/serverView.ts';
 
-/** What the Inspector writes beside a line of pseudo-code. */
+/**
+ * The annotation that the *Inspector* shows beside a line of pseudo-code, such as the ballots that
+ * the line compared.
+ */
 export interface LineValue {
   readonly text: string;
-  /** Follows the text, as a chip. */
+  /** A Paxos value that is shown as a coloured badge after the text. */
   readonly value?: Value;
-  /** The answer, if the text is a comparison. */
+  /** The result of the comparison, if the text is one. */
   readonly holds?: boolean;
 }
 
-/** The facts of a rule that are written beside its lines. All protocols give them the same names. */
+/**
+ * The data that a protocol rule reports when it fires, from which the annotations beside its
+ * pseudo-code are built. All protocols use the same field names.
+ */
 export interface LineFacts {
   readonly from?: Address;
   readonly ballot?: Ballot | null;
   readonly promised?: Ballot | null;
   readonly higher?: Ballot;
-  /** What the rule has replaced: a ballot, a vote or a slot number. */
+  /** The value that the rule replaced: a ballot, a vote or a slot number. */
   readonly before?: unknown;
   readonly count?: number;
   readonly majority?: number;
@@ -43,15 +49,21 @@ export interface LineContext {
   readonly server: Address;
   readonly after: Snapshot;
   readonly settings: ClusterSettings;
-  /** A bug has changed what the line does with its operands, so no result is claimed. */
+  /**
+   * Whether to show only the line's operands and not its result, because a bug has changed what the
+   * line does with them.
+   */
   readonly hasOnlyOperands: boolean;
-  /** Which way the line's rule went. */
+  /** The branches of the pseudo-code that the line's rule took. */
   readonly branches: readonly RuleBranch[];
 }
 
 type Describe = (facts: LineFacts, context: LineContext) => LineValue | null;
 
-/** What the acceptor had promised when it compared the ballot. */
+/**
+ * Returns the ballot that the acceptor had promised at the moment when it compared an incoming
+ * ballot.
+ */
 function getEarlierPromise(facts: LineFacts, { after, server }: LineContext): Ballot | null {
   if (facts.promised !== undefined) return facts.promised;
   // With a leader, a vote leaves the promise as it is.
@@ -92,7 +104,8 @@ function describeMajority(
 ): LineValue | null {
   if (count === undefined || majority === undefined) return null;
   if (hasOnlyOperands) return { text: `has ${count}, needs ${majority}` };
-  // The majority had done its work before this reply, so the rest of the line's condition fails.
+  // A majority had already been reached before this reply, so the rest of the line's condition
+  // fails.
   if (branches.includes('late')) return { text: `${count} ≥ ${majority}, but late`, holds: false };
   return { text: `${count} ≥ ${majority}`, holds: count >= majority };
 }
@@ -154,7 +167,11 @@ const DESCRIPTIONS: Readonly<Record<LineValueKind, Describe>> = {
   forgotten: ({ min = 0, last = min - 1 }) => ({ text: `up to ${last}` }),
 };
 
-/** @param facts those of the rule that ran the line. Only Min has a value without one. */
+/**
+ * Returns the annotation to show beside a line of pseudo-code, or null if there is none.
+ * @param facts the data of the rule that ran the line. If the line did not run, only the line for
+ *   Min has an annotation.
+ */
 export function getLineValue(
   kind: LineValueKind,
   facts: LineFacts | undefined,

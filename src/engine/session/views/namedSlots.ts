@@ -31,10 +31,17 @@ export function listNamedSlots(state: SessionState): readonly number[] {
   return [...new Set([...holes, ...ofParts, cited, getCurrentSlot(), ...ofEvent, ...chosen])];
 }
 
-/** More holes than this stay chips, since as cells they would crowd every other slot out of the log. */
+/**
+ * The maximum number of holes that are listed as slots which the caption is about. With more, the
+ * holes stay collapsed in the log diagram, because as full cells they would crowd out every other
+ * slot.
+ */
 const MAX_HOLES = 3;
 
-/** The holes that a milestone's part reports, or the slots in which it proposes or decides a no-op. */
+/**
+ * Returns the holes that one event of a caption reports, or the slots in which that event proposes
+ * or decides a no-op.
+ */
 function listHolesOf({ trace }: SessionState, { kind, step }: MilestonePart): readonly number[] {
   const { eventIndex, outcome } = step;
   const holes = getStanding({ trace }, eventIndex).servers[(outcome.node ?? 0) - 1]?.holes;
@@ -45,9 +52,12 @@ function listHolesOf({ trace }: SessionState, { kind, step }: MilestonePart): re
   );
 }
 
-/** The facts of a rule that hold a slot's number. */
+/** The fields of a fired rule's data that hold a slot number. */
 const SLOT_FACTS = ['slot', 'seq', 'hole', 'last', 'executed', 'decidedUpTo', 'bound', 'cleared'];
-/** More would crowd the newest slots out of a narrow log. */
+/**
+ * The maximum number of slots that are taken from a single event. More would crowd the newest slots
+ * out of a narrow log diagram.
+ */
 const MAX_EVENT_SLOTS = 2;
 
 function listEventSlots(records: BranchRecords, eventIndex: number): readonly number[] {

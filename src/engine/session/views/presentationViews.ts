@@ -10,11 +10,17 @@ import { describeHeadline, type Headline } from '../../narration/sentences/narra
 import type { Snapshot } from '../../scenario/run.ts';
 import { getMessageTag } from '../../snapshot/messageTitles.ts';
 
-/** Without a leader, a single instance is plain single-decree Paxos and needs no label. */
+/**
+ * Whether the run has no leader and at most one instance. That is plain single-decree Paxos, so the
+ * instance needs no label.
+ */
 export const hasSingleInstance = ({ protocol, facts }: Snapshot): boolean =>
   !getProtocol(protocol).hasLeader && facts.instances.size < 2;
 
-/** The accessible name, matching the visible label: "accept 1.S1, S1 to S3, slot 2". */
+/**
+ * Returns the accessible name of a message on a slide, such as "accept 1.S1, S1 to S3, slot 2". It
+ * matches the visible label.
+ */
 export function getPresentationMessageName(
   snapshot: Snapshot,
   envelope: Pick<Envelope<ClusterMessage>, 'from' | 'to' | 'message'>,
@@ -43,6 +49,9 @@ function omitSlotLabels(part: PhraseOrString | number): PhraseOrString | number 
 
 const REQUEST_NAMES: Readonly<Record<string, string>> = { '1A': 'prepare', '2A': 'accept' };
 
-/** A bug's title may name a message as the lab does. */
+/**
+ * Replaces the labs' message names with plain words: P1A becomes "prepare", P2A "accept", and P1B
+ * and P2B "answer". A bug's title may contain such names.
+ */
 const translateNotation = (text: string): string =>
   text.replace(/\bP([12][AB])\b/gi, (_, kind) => REQUEST_NAMES[kind.toUpperCase()] ?? 'answer');

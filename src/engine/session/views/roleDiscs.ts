@@ -11,19 +11,27 @@ import { hasOnlyLearned } from './actingRoles.ts';
 import type { ServerSlot } from './inspector.ts';
 import type { RoleView } from './roleViews.ts';
 
-/** A server on the state that one of its machines is in. */
+/** A badge in a state machine diagram, which shows the state that one server's machine is in. */
 export interface RoleDisc {
   readonly server: Address;
   readonly state: string;
-  /** A `bystander` is a proposer that reached "decided" without proposing. */
+  /**
+   * How the badge is styled. A `bystander` is a proposer that reached the "decided" state without
+   * ever proposing.
+   */
   readonly kind: 'running' | 'bystander' | 'crashed';
-  /** The value that it has accepted or decided, if that is its state. */
+  /**
+   * The value that the server has accepted or decided, if its machine is in the "accepted" or
+   * "decided" state.
+   */
   readonly value: string | null;
 }
 
 /**
- * Every server that has this machine for the subject's slot, in memory or on its disk.
- * @param view the subject's own machine, which also knows of a scout or commander that has just finished
+ * Returns a badge for each server that has this role's state machine in the slot of `subject`,
+ * either in memory or on disk.
+ * @param view the machine of the server that the diagram follows. Its state is used for that
+ *   server, because it also covers a scout or commander that has just finished.
  */
 export function getRoleDiscs(
   snapshot: Snapshot,
@@ -50,7 +58,10 @@ export function getRoleDiscs(
   });
 }
 
-/** The servers that have discarded a slot's machines. With a leader, the machines outlive every slot. */
+/**
+ * Returns the servers that have garbage-collected a slot's state machines. The list is empty in a
+ * protocol with a leader, whose machines outlive every slot.
+ */
 export function listForgetters({ protocol, world }: Snapshot, slot: number): readonly Address[] {
   if (getProtocol(protocol).hasLeader) return [];
   return world.nodes.flatMap(({ address }) => {

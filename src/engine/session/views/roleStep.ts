@@ -21,39 +21,48 @@ import { getLineValue } from './lineValues.ts';
 import { listBranches, listEffects } from './stepEffects.ts';
 import type { Subject } from './subject.ts';
 export interface StepLine extends PseudocodeLine {
-  /** Its position in the role's code. */
+  /** The line's position in the role's pseudo-code. */
   readonly index: number;
   readonly hasRun: boolean;
   readonly value: LineValue | null;
 }
 
-/** One role's pseudo-code, with what it did in one event. */
+/** One role's pseudo-code, annotated with the lines that it ran in one event. */
 export interface RoleStep {
-  /** The subject's event or, if the role did not run in that, its last in the slot. Null if there is none. */
+  /**
+   * The event whose lines are highlighted. It is the event being inspected or, if the role did not
+   * run in it, the role's last event in the slot. It is null if there is no such event.
+   */
   readonly eventIndex: number | null;
   readonly isEarlier: boolean;
-  /** The role has handled a message from another role of its own server. */
+  /** Whether the role handled a message from another role on the same server. */
   readonly isLocal: boolean;
   readonly lines: readonly StepLine[];
   readonly legend: string | undefined;
   readonly terms: readonly string[];
-  /** An enabled bug changes no line, so the code is not quite what the server runs, and has no values. */
+  /**
+   * Whether a bug is enabled that changes no line of the pseudo-code. The listing then differs from
+   * what the server really runs, so it shows no values.
+   */
   readonly hidesBug: boolean;
 }
 
-/** The roles that the servers of a run can have. */
+/** Returns the pseudo-code of each role that the servers of this cluster can have. */
 export function getRoleCode(cluster: ClusterSettings): readonly RolePseudocode[] {
   const { hasRole } = getPresenter(cluster.protocol);
   return getPseudocode(cluster.protocol).filter(({ role }) => hasRole(role, cluster));
 }
 
-/** While the run plays, a caption may describe an event that is still to come. */
+/**
+ * Returns the index of the event to inspect. That is the event that the caption describes, unless
+ * playback has not reached it yet, in which case it is the latest event.
+ */
 function getSubjectEvent({ describedEvent, lastEvent, isPinned }: Subject): number {
   const isReached = describedEvent !== null && (describedEvent <= lastEvent || isPinned);
   return isReached ? describedEvent : lastEvent;
 }
 
-/** The roles of the subject's server that ran in its event. */
+/** Returns the roles of the inspected server that ran in the inspected event. */
 export function listActingRoles(
   subject: Subject,
   records: BranchRecords,
@@ -64,7 +73,10 @@ export function listActingRoles(
   return getScopeExplanations(scope, outcome).map(({ rule }) => getRuleRole(rule));
 }
 
-/** The subject's server if it has played the role in this slot, or else the server that did so last. */
+/**
+ * Returns the server whose pseudo-code to show for a role. It is the inspected server if that has
+ * played the role in the inspected slot, and otherwise the server that did so most recently.
+ */
 export function findRoleServer(
   subject: Subject,
   role: string,
@@ -96,7 +108,7 @@ export function getRoleStep(
   const hasJustRun = listActingRoles(subject, records, settings).includes(role);
   const ranAt = hasJustRun ? subjectEvent : findLastRoleEvent(scope, seq, code, lastEvent, records);
   const isEarlier = !hasJustRun;
-  // How Min stands now says more than the last time that a Done rose.
+  // Min's current value is more useful than the last event in which a Done rose.
   const showsMin = code.lines.some(({ shows }) => shows === 'min');
   const eventIndex = isEarlier && showsMin ? null : ranAt;
   const after = records.snapshotAt(eventIndex ?? subjectEvent);

@@ -5,7 +5,10 @@ import type { ServerView } from '#protocols/shared/viewModels';
 import { type Address, formatAddress } from '#simulator/address';
 import { formatValueLabel } from '../../narration/facts/valueBadges.ts';
 
-/** What an acceptor holds, such as "promised 2.S3, accepted a=x in 1.S1". Null if it holds nothing. */
+/**
+ * Describes an acceptor's state, such as "promised 2.S3, accepted a=x in 1.S1". Returns null if it
+ * has neither promised nor accepted anything, or has forgotten the slot.
+ */
 function describeAcceptor(server: ServerView, terms: ProtocolLabels): string | null {
   const { promised, accepted, gone } = server;
   if (gone || !(promised || accepted)) return null;
@@ -20,7 +23,10 @@ function describeAcceptor(server: ServerView, terms: ProtocolLabels): string | n
 const formatReplies = (servers: readonly Address[]): string =>
   servers.length > 0 ? formatList(servers.map(formatAddress)) : 'nobody';
 
-/** The present values of a role's main variables, in the server's slot. */
+/**
+ * Describes the current values of a role's main variables at one server, in the slot that `server`
+ * is about. Returns null if there is nothing to show.
+ */
 export function describeRoleVariables(
   role: string,
   server: ServerView,

@@ -15,26 +15,38 @@ import {
   type StatechartTransition,
 } from './statecharts.ts';
 
-/** A role's chart, and the part of it that a run's settings can reach. */
+/**
+ * A role's state machine diagram, with the states and transitions that are reachable under a run's
+ * settings.
+ */
 export interface RoleChart {
   readonly chart: Statechart;
   readonly used: ReadonlySet<StatechartTransition>;
-  /** The reachable states, the usual path first. */
+  /** The reachable states, with those on the usual path first. */
   readonly states: readonly string[];
 }
 
-/** One role of one server, just after an event. */
+/**
+ * The state of one role's state machine at one server just after an event, with the transitions
+ * that it took.
+ */
 export interface RoleView {
   readonly machine: RoleChart;
-  /** Null if the server is down or runs no such machine. */
+  /** The machine's current state, or null if the server is down or runs no such machine. */
   readonly state: string | null;
-  /** Which of several machines it is, or why there is none. */
+  /**
+   * A note that says which machine this is if the server has several for the role, or why there is
+   * none.
+   */
   readonly note: string | null;
   /** The transitions taken in the event, in order. */
   readonly taken: readonly StatechartTransition[];
-  /** The last of them that changed the state, or else the first that had an effect. */
+  /**
+   * The most important transition taken: the last one that changed the state, or else the first
+   * that had an effect.
+   */
   readonly main: StatechartTransition | null;
-  /** The ballot of the event that caused each of them, if it had one. */
+  /** For each transition taken, the ballot of the event that caused it, if that event had one. */
   readonly ballots: ReadonlyMap<StatechartTransition, Ballot | undefined>;
 }
 
@@ -44,7 +56,10 @@ export interface RoleCursor {
   readonly eventIndex: number;
 }
 
-/** Has the same roles in the same order for every server and event of a run. */
+/**
+ * Returns the state of each role's machine at a server after an event. The list has the same roles
+ * in the same order for every server and event of a run.
+ */
 export function getRoleViews({ server, seq }: ServerSlot, cursor: RoleCursor): readonly RoleView[] {
   const statecharts = getRoleStatecharts(cursor.run.initial.protocol);
   const { state, transitions } = repeatEvent(server, cursor);
@@ -76,7 +91,10 @@ export function getRoleViews({ server, seq }: ServerSlot, cursor: RoleCursor): r
   });
 }
 
-/** The server's state after the event, and the transitions that its machines took in it. */
+/**
+ * Simulates an event again to observe which transitions a server's machines take. Returns those
+ * transitions and the server's state afterwards.
+ */
 function repeatEvent(
   server: Address,
   { run, records, eventIndex }: RoleCursor,

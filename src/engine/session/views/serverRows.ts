@@ -7,11 +7,14 @@ export type ServerVariable = 'promised' | 'accepted' | 'decided';
 export const SERVER_VARIABLES: readonly ServerVariable[] = ['promised', 'accepted', 'decided'];
 
 export interface ServerRow extends ServerView {
-  /** The variables that the subject's events have changed. */
+  /** The variables that were changed by the events that the caption covers. */
   readonly changed: readonly ServerVariable[];
 }
 
-/** Every server's variables in the subject's slot. A crashed server's are those on its disk. */
+/**
+ * Returns every server's promised, accepted and decided values in the inspected slot. For a crashed
+ * server, they are read from its disk.
+ */
 export function getServerRows(
   snapshot: Snapshot,
   { seq, firstEvent }: Subject,

@@ -11,7 +11,7 @@ import type { Snapshot } from '../../scenario/run.ts';
 export interface StatechartTransition {
   readonly id: string;
   readonly from: string;
-  /** Equals `from` for a self-transition. */
+  /** The target state, which equals `from` for a self-transition. */
   readonly to: string;
   readonly event: string;
   readonly meta: TransitionMeta;
@@ -29,7 +29,10 @@ export interface Statechart {
   readonly machineId: string;
   readonly initial: string;
   readonly states: readonly string[];
-  /** Those of one state and event are in the order in which they are tried. */
+  /**
+   * All transitions. Those with the same source state and event are in the order in which they are
+   * tried.
+   */
   readonly transitions: readonly StatechartTransition[];
 }
 
@@ -45,7 +48,10 @@ export function getStatecharts(protocol: Snapshot['protocol']): readonly Statech
   return known;
 }
 
-/** A chart has the transitions of all settings. Returns those that can be taken with the given ones. */
+/**
+ * Returns the transitions of a state machine that can be taken under the given settings. The full
+ * chart contains the transitions of all settings.
+ */
 export function getReachableTransitions(
   { initial, transitions }: Statechart,
   settings: MachineSettings,
@@ -64,7 +70,10 @@ export function getReachableTransitions(
   return used;
 }
 
-/** A transition is never taken if one that is tried earlier has the same guard, or none. */
+/**
+ * Whether `earlier` prevents the other transition from ever being taken. It does if it has the same
+ * source state and event, and either the same guard or none.
+ */
 function hides(
   earlier: StatechartTransition,
   { from, event, guard }: StatechartTransition,
@@ -112,7 +121,10 @@ function describeTransition(transition: MachineTransition): Omit<StatechartTrans
 
 const chartTransitions = new WeakMap<MachineTransition, StatechartTransition | undefined>();
 
-/** A run builds its own machines for its settings and bugs, so transitions are compared by value. */
+/**
+ * Returns the chart's transition that corresponds to a transition of a running machine. They are
+ * compared by value, because each run builds its own machines for its settings and bugs.
+ */
 export function findChartTransition(
   chart: Statechart,
   transition: MachineTransition,
@@ -125,7 +137,10 @@ export function findChartTransition(
   return chartTransitions.get(transition);
 }
 
-/** A guard or action is either a name or an object with a name and parameters. */
+/**
+ * Returns the name of an XState guard or action, which is either a string or an object with a
+ * `type` and parameters.
+ */
 function nameOfPart(part: unknown): string | null {
   if (typeof part === 'string') return part;
   const type = part && typeof part === 'object' && 'type' in part ? part.type : null;

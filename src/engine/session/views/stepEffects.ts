@@ -4,7 +4,10 @@ import { decodeOperation } from '#protocols/shared/kv/operation';
 import type { RuleBranch } from '#protocols/shared/pseudocode';
 import type { Explanation } from '#simulator/actor';
 
-/** The branches of the pseudo-code that a rule took, as far as its facts tell. */
+/**
+ * Returns the branches of the pseudo-code that a fired rule took, as far as the rule's reported
+ * data shows.
+ */
 export function listBranches({ rule, because }: Explanation): readonly RuleBranch[] {
   const ballot = because.ballot as Ballot | null;
   switch (rule) {
@@ -46,8 +49,9 @@ export function listBranches({ rule, because }: Explanation): readonly RuleBranc
 }
 
 /**
- * What happened in an event, as the `effect` of a line of pseudo-code names it: the rules that
- * fired, their branches, and the kinds of the messages that arrived and that were sent.
+ * Returns the names of everything that happened in an event: the rules that fired, the branches
+ * that they took, and the kinds of message received and sent. A line of pseudo-code refers to these
+ * names in its `effect`.
  */
 export function listEffects(outcome: ClusterOutcome | undefined): readonly string[] {
   if (!outcome) return [];

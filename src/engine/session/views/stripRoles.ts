@@ -6,20 +6,28 @@ import type { StatechartTransition } from './statecharts.ts';
 import type { StripSubject } from './subject.ts';
 import { findTransitionReason, type TransitionReason } from './transitionReason.ts';
 
-/** A role in the machines' strip. Its `main` transition may be some events old. */
+/**
+ * One role as shown in the row of state machine diagrams. Its highlighted `main` transition may be
+ * from a few events ago.
+ */
 export interface StripRole extends RoleView {
   readonly summary: RoleSummary;
   /** Why the main transition was taken. */
   readonly reason: TransitionReason | null;
 }
 
-/** Each event has to be repeated to see its transitions, so a long stretch is cut short. */
+/**
+ * The maximum number of events that are simulated again to find their state machine transitions.
+ * Older events are ignored, to keep this fast.
+ */
 const MAX_REPEATED_EVENTS = 40;
 const MAX_SEARCHED_EVENTS = 1000;
 
 /**
- * A phase or a slide passes several events at once, and the last is seldom the important one. So each
- * role shows its transition in the event that the caption describes, or else its latest notable one.
+ * Returns each role's state machine for one server, with the transition to highlight. A phase or a
+ * slide covers several events, and the last is seldom the important one. Each role therefore shows
+ * its transition in the event that the caption describes, or else its latest non-routine
+ * transition.
  */
 export function getStripRoles(
   subject: StripSubject,
@@ -44,7 +52,10 @@ const isNotable = (role: StripRole | undefined): boolean => role?.reason?.isRout
 
 const changesState = ({ from, to }: StatechartTransition): boolean => from !== to;
 
-/** The subject's events that its server has handled since it last crashed, the newest first. */
+/**
+ * Returns the indexes of the events in the given range that the server has handled since it last
+ * crashed, newest first. Routine events are left out unless the caption describes them.
+ */
 function findServerEvents(
   { server, firstEvent, lastEvent, describedEvent }: StripSubject,
   records: CurrentBranchReader,
@@ -80,9 +91,10 @@ function getRolesAt(
 }
 
 /**
- * Keeps the moves that lead to the state in which their machine still is. A scout or commander that
- * has finished is gone from the server, so its last move tells its state.
- * @param history a role after each of its server's events, the newest first
+ * Filters a role's history to the transitions that led to the state that their machine is still in.
+ * A scout or commander that has finished no longer exists on the server, so its last transition
+ * gives its state.
+ * @param history the role after each of its server's events, newest first
  */
 function dropOutdated(history: readonly StripRole[], current: StripRole): readonly StripRole[] {
   return history.filter(({ main, state, note }) => {

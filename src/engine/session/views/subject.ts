@@ -23,27 +23,45 @@ import { type CaptionEvidence, getEventEvidence } from './captionEvidence.ts';
 import { findActor, getEventServer } from './eventServer.ts';
 import type { ServerSlot } from './inspector.ts';
 
-/** Whose machines the strip shows, and the events whose transitions count as just taken. */
+/**
+ * The server and slot whose state machine diagrams are shown, and the range of events whose
+ * transitions are highlighted as just taken.
+ */
 export interface StripSubject extends ServerSlot {
   readonly firstEvent: number;
-  /** The machines are in the states that they have after this event. */
+  /**
+   * The index of the last event in the range. The machines are shown in the states that they have
+   * after it.
+   */
   readonly lastEvent: number;
   /** The event that the caption describes, if it describes one. */
   readonly describedEvent: number | null;
 }
 
-/** What the Inspector, the servers' table, the strip and the timeline's emphasis are about. */
+/**
+ * The server, slot, role and events that the detail views currently follow: the *Inspector*, the
+ * table of servers, the state machine diagrams and the timeline's emphasis.
+ */
 export interface Subject extends StripSubject {
-  /** Null if no server ran any code in the described event. */
+  /** The role to show, or null if no server ran any code in the described event. */
   readonly role: string | null;
-  /** The user's selection holds it in place. */
+  /**
+   * Whether the user's selection determines the server and slot, so that they do not follow the
+   * caption.
+   */
   readonly isPinned: boolean;
 }
 
-/** Several parts of the screen ask for the subject on every change of the session's state. */
+/**
+ * Caches the result of `getSubject`, which several parts of the screen call on every change of the
+ * session's state.
+ */
 const SUBJECTS = new WeakMap<SessionState, Subject>();
 
-/** The caption's subject, unless the user has selected another. */
+/**
+ * Returns the server, slot and role that the detail views should show. They follow the caption,
+ * unless the user has selected something else.
+ */
 export function getSubject(state: SessionState): Subject {
   const known = SUBJECTS.get(state);
   if (known) return known;
@@ -84,7 +102,10 @@ function findSelectedSubject(state: SessionState, followed: Subject): Subject | 
   return { ...pinned, server: isClerk(from) ? to : from, role: null };
 }
 
-/** The server that a run's caption is about. While it is about no server, the proposer stands in. */
+/**
+ * Returns the server, slot and role that the caption is about. If the caption is not about a
+ * server, the slot's proposer is used.
+ */
 export function getCaptionSubject(state: SessionState): Subject {
   const { captionTopic, eventIndex, snapshot, getCurrentSlot, records } = state;
   const stepped = findSteppedEvidence(state);
@@ -112,11 +133,18 @@ export function getCaptionSubject(state: SessionState): Subject {
   };
 }
 
-/** A slot that all servers have forgotten has no machines, so the newest stands in for it. */
+/**
+ * Returns `slot`, or the newest slot if all servers have forgotten `slot`, because a forgotten slot
+ * has no state machines to show.
+ */
 const getKeptSlot = (snapshot: Snapshot, slot: number): number =>
   isForgottenByAll(snapshot, slot) ? Math.max(slot, getHighestSlot(snapshot)) : slot;
 
-/** An event that the user has stepped onto keeps its own code, also under an outcome or a lesson's text. */
+/**
+ * Returns the server and slot of the event that the user has single-stepped to, or null if the user
+ * is not single-stepping. The detail views then show that event's code, even if the caption is an
+ * outcome or a lesson's text.
+ */
 function findSteppedEvidence(state: SessionState): CaptionEvidence | null {
   const { captionTopic, eventIndex, playing, player, lesson, lookBack, records } = state;
   const isStepped = captionTopic === 'event' && !playing && !isAutoplayOn(player) && eventIndex > 0;

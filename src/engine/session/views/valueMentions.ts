@@ -14,18 +14,25 @@ export interface ValueMention {
   readonly end: number;
 }
 
-/** Text in quotes, or a word, which may be an operation such as k+=a or a ballot such as 1.S2. */
+/**
+ * Matches a piece of text that may name a value: anything in quotes, or a word. A word may be an
+ * operation such as k+=a, or a ballot such as 1.S2.
+ */
 const CANDIDATE = /“([^“”]+)”|[\p{L}\p{N}_]+(?:(?:\+?=|[.-]|’(?!s\b))[\p{L}\p{N}_]+)*/gu;
-/** A read is written as two words, such as "get a". */
+/** Like `CANDIDATE`, but also matches a read, which is written as two words such as "get a". */
 const CANDIDATE_OR_READ = new RegExp(`get [\\p{L}\\p{N}_]+|${CANDIDATE.source}`, 'gu');
-/** More often a slot, a server or an English word than a value. */
+/**
+ * Matches words that are never treated as values, because they more often mean a slot, a node or an
+ * English word.
+ */
 const AMBIGUOUS = /^(?:[SC]?\d+|a|I|s)$/;
 const CAPITALIZED = /^\p{Lu}\p{Ll}+$/u;
 const SENTENCE_START = /(?:^|[.?!]\s+)$/;
 
 /**
- * Where prose names a value of the run, without any markup. Quotes belong to the mention.
- * @param others values that the scenario does not know of, such as the user's
+ * Finds the places where plain text mentions a value of the run, so that each can be shown as a
+ * badge. A mention in quotes includes the quotes.
+ * @param others values that the scenario does not contain, such as those the user has entered
  */
 export function findValueMentions(
   scenario: Scenario,
