@@ -24,7 +24,9 @@ export function ExplainValueButton(): ReactElement {
   );
 }
 
-/** The menu items that add fields to the log. */
+/**
+ * The menu items that show or hide optional server state in the log, such as the duplicate table.
+ */
 export function LogFieldToggles(): ReactElement {
   const { fields, toggle } = useLogFields();
   const { leader, log } = getPresenter(useSession(({ snapshot }) => snapshot.protocol));
@@ -47,8 +49,8 @@ export function LogFieldToggles(): ReactElement {
 }
 
 /**
- * Opens "Why this value?". Without Details there is no inspector, so it is a dialog. If the
- * inspector takes the log's place, it takes the focus too.
+ * Opens *Why this value?* for a slot. It opens in the Inspector, or in a dialog if the Details
+ * panel is closed. If the Inspector replaces the log, the keyboard focus moves to the Inspector.
  */
 export function explainSlot(session: PageSession, slot: number): void {
   const layout = session.layout.getState();
@@ -60,6 +62,6 @@ export function explainSlot(session: PageSession, slot: number): void {
   flushSync(() => SELECT_COMMAND.perform(session, { kind: 'instance', seq: slot }));
   if (heading?.isConnected) return;
   restoreFocus(document.querySelector('[data-region="Inspector"] .panel-size'), heading);
-  // A low window shows only the top of a panel.
+  // A short window shows only the top of a panel.
   document.querySelector('[data-region="Inspector"]')?.scrollIntoView({ block: 'nearest' });
 }

@@ -2,7 +2,10 @@ import type { SessionState } from '#engine/session/state/state';
 import { getConfigurationChanges } from '#engine/snapshot/configurations';
 import type { LogFieldId } from '../../diagrams/log/model/logSource.ts';
 
-/** A cause comes before its result: Done, and then Min. */
+/**
+ * All the fields (pieces of server state) that the sandbox's log can show, in display order. A
+ * cause comes before its result, so Done precedes Min.
+ */
 const ALL_FIELDS: readonly LogFieldId[] = [
   'promise',
   'window',
@@ -18,13 +21,18 @@ const BASIC_FIELDS: readonly LogFieldId[] = ['done', 'applied', 'min', 'store'];
 const DETAILED_FIELDS: readonly LogFieldId[] = [...BASIC_FIELDS, 'max', 'promise', 'window'];
 
 export interface FieldSettings {
-  /** What the user has switched on or off. */
+  /** The log fields that the user has explicitly turned on or off. */
   readonly toggled: Partial<Record<LogFieldId, boolean>>;
-  /** The address asks for all details, so further fields are shown where they fit. */
+  /**
+   * Whether the page's URL asks for all details. The log then shows extra fields where they fit.
+   */
   readonly isDetailed: boolean;
 }
 
-/** The fields of the sandbox's log. */
+/**
+ * Returns the fields (pieces of server state, such as Done and the store) that the sandbox's log
+ * shows, given the user's settings.
+ */
 export function listLogFields(
   state: SessionState,
   { toggled, isDetailed }: FieldSettings,
@@ -34,11 +42,18 @@ export function listLogFields(
   return ALL_FIELDS.filter((id) => toggled[id] ?? isDefault(id));
 }
 
-/** Whether the field needs room even at the timeline's expense. */
+/**
+ * Whether the log must reserve width for this field, even if that narrows the timeline. Other
+ * fields appear only where they fit.
+ */
 export const isEssentialField = (id: LogFieldId, { toggled, isDetailed }: FieldSettings): boolean =>
   !isDetailed || BASIC_FIELDS.includes(id) || toggled[id] === true;
 
-/** The window explains when a reconfiguration takes effect. A slide can point at the other fields. */
+/**
+ * Whether a field is relevant to what is happening, so that the log shows it by default. The
+ * `window` field is relevant after a reconfiguration, because it explains when that takes effect.
+ * Any other field is relevant while the slide highlights it.
+ */
 function isTopic(id: LogFieldId, { snapshot, lesson }: SessionState): boolean {
   if (id === 'window') return getConfigurationChanges(snapshot).length > 0;
   return lesson.point?.some((target) => 'part' in target && target.part === id) ?? false;

@@ -21,9 +21,11 @@ export const LOG_OFFER_LABELS = {
 type LogOffer = keyof typeof LOG_OFFER_LABELS;
 
 /**
- * What a click on a slot of the log does.
- * @param server null for the slot's number
- * @param isInPuzzle a proposal is no move of a puzzle, so none is offered there
+ * Returns the action that a click on a slot in the log offers, such as proposing a value or going
+ * to the slot's round. Null if there is none.
+ * @param server the server of the clicked cell, or null if the slot's number was clicked
+ * @param isInPuzzle whether a puzzle is open. Proposing is not a puzzle move, so it is not offered
+ *   then.
  */
 export function findLogOffer(
   state: SessionState,
@@ -43,7 +45,10 @@ export function findLogOffer(
   return server === null && slot <= getHighestSlot(snapshot) ? 'draw' : proposal;
 }
 
-/** A no-op for a hole, or a proposal where nothing is decided yet. */
+/**
+ * Returns the kind of proposal that a click on a log cell offers: a no-op to fill a hole, or a new
+ * or rival value in an undecided slot. Null if nothing can be proposed there.
+ */
 function findProposalOffer(snapshot: Snapshot, server: Address, slot: number): LogOffer | null {
   const { hole, state } = getLogCell(snapshot, server, slot);
   if (hole) return 'fill';

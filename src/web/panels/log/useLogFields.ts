@@ -7,7 +7,10 @@ import { type FieldSettings, listLogFields } from './logFieldChoice.ts';
 
 const useToggled = createKeptState<FieldSettings['toggled']>({});
 
-/** Switches a field of the sandbox's log on, as its item in *More* does. */
+/**
+ * Turns on a field of the sandbox's log, such as the duplicate table, as its item in the *More*
+ * menu does.
+ */
 export const showLogField = ({ store }: Pick<Session, 'store'>, id: LogFieldId): void =>
   useToggled.getStore(store).setState({ [id]: true });
 
@@ -16,7 +19,10 @@ interface LogFieldChoice extends FieldSettings {
   toggle(id: LogFieldId): void;
 }
 
-/** The fields of the sandbox's log, and what the user has chosen about them. */
+/**
+ * Returns the fields (pieces of server state) that the sandbox's log shows, the user's settings for
+ * them, and a function to toggle one.
+ */
 export function useLogFields(): LogFieldChoice {
   const [toggled, setToggled] = useToggled(useSessionPart('store'));
   const isDetailed = useShowsAllDetails();

@@ -1,7 +1,10 @@
 import { getMinSubject, type MinSubject } from './sandboxLog.ts';
 import { useSessionLists } from './useSessionLists.ts';
 
-/** For a log that is not the sandbox's, but explains Min as that does. */
+/**
+ * Returns the options that decide whose Min a log explains. It lets a log outside the sandbox
+ * explain Min in the same way as the sandbox's log.
+ */
 export function useMinSubject(): MinSubject {
   return useSessionLists(getMinSubject);
 }

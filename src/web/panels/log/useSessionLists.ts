@@ -3,7 +3,10 @@ import { shallow } from 'zustand/shallow';
 import type { SessionState } from '#engine/session/state/state';
 import { useSession } from '../../hooks/useSession.ts';
 
-/** Selects an object with lists in it, and keeps it while its values and the lists' items stay the same. */
+/**
+ * Like `useSession`, for a selector that returns an object containing arrays. It returns the
+ * previous object as long as its values and the arrays' items are unchanged.
+ */
 export function useSessionLists<T extends object>(select: (state: SessionState) => T): T {
   const last = useRef<T>(null);
   return useSession((state) => {

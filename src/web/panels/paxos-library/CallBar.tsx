@@ -11,11 +11,14 @@ import '../key-value/requestBar.css';
 import './callBar.css';
 
 const CALL_NAMES: readonly CallName[] = ['Start', 'Status', 'Done'];
-/** A larger cluster has its servers in a drop-down list. */
+/** The maximum number of servers that get a button each. A larger cluster uses a drop-down list. */
 const MAX_SERVER_BUTTONS = 5;
 
 interface CallBarProps {
-  /** On the sheet, Start is the primary button only until there is something to play. */
+  /**
+   * Whether the form is among the page's main controls instead of inside a panel. There, *Start* is
+   * always the primary button. In a panel, it is primary only until the run has something to play.
+   */
   readonly isOnFrame?: boolean;
 }
 

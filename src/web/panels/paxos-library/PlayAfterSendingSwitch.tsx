@@ -3,7 +3,10 @@ import { useStore } from 'zustand';
 import { usePageSession, useSession } from '../../hooks/useSession.ts';
 import { SendingSwitch } from '../key-value/SendingSwitch.tsx';
 
-/** Decides whether a Start plays its round at once. While it is off, a lecturer can start two rival proposals before either runs. */
+/**
+ * The *Play after sending* switch, which decides whether calling Start plays the round immediately.
+ * While it is off, a lecturer can start two rival proposals before either runs.
+ */
 export function PlayAfterSendingSwitch(): ReactNode {
   const { setRequestOptions, layout } = usePageSession();
   const isEditing = useStore(layout, ({ view }) => view === 'write');

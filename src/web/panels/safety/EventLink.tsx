@@ -3,13 +3,16 @@ import { formatMs } from '../../design-system/formatMs.ts';
 import { useSession, useSessionPart } from '../../hooks/useSession.ts';
 
 interface EventLinkProps {
-  /** An event index on the current branch. */
+  /** The index of the event to link to, on the run's current branch. */
   readonly at: number;
   /** The text before the event, such as "last at" or "broken at". */
   readonly children: ReactNode;
 }
 
-/** For example, "last at event 41". Highlights the event on hover and seeks to it on click. */
+/**
+ * A link to an event, such as "last at event 41". Hovering over it highlights the event, and
+ * clicking it goes to the event.
+ */
 export function EventLink({ at, children }: EventLinkProps) {
   const { seek } = useSessionPart('playback');
   const hover = useSessionPart('hover');

@@ -6,7 +6,7 @@ interface FoldedEntryProps {
   readonly children: ReactNode;
 }
 
-/** One line of a list, which a click opens. */
+/** A collapsed list entry that shows only its title until the user clicks it. */
 export function FoldedEntry({ title, children }: FoldedEntryProps): ReactElement {
   return (
     <details className="safety-entry">

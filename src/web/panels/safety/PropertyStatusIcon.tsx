@@ -1,8 +1,9 @@
 import type { PropertyView } from '#engine/session/views/safety';
 
 /**
- * The states differ by shape: a ticked disc (holds), an outlined triangle (a broken rule), a filled
- * triangle (a violated outcome) and an empty ring (untested).
+ * The icon for a safety property's status. The states differ by shape: a ticked circle (holds), an
+ * outlined triangle (a broken rule), a filled triangle (a violated outcome) and an empty ring
+ * (untested).
  */
 export function PropertyStatusIcon({
   state,

@@ -4,7 +4,10 @@ import { formatAddress } from '#simulator/address';
 import { usePhraseFormatter } from '../../hooks/useVocabulary.ts';
 import { SelectionLink } from '../inspector/links/SelectionLink.tsx';
 
-/** What the servers involved did, and the values that a failed check compared. */
+/**
+ * Lists the evidence for a violation: what the servers involved did, and the values that the failed
+ * check compared.
+ */
 export function ViolationEvidence({ lines }: { lines: readonly EvidenceLine[] }): ReactElement {
   return (
     <ul className="safety-evidence">
@@ -27,7 +30,7 @@ function Line({ line }: { line: EvidenceLine }) {
   );
 }
 
-/** For example, "1.S1: A was accepted by S1, S2 ✓ a majority". */
+/** One line of evidence about a quorum, such as "1.S1: A was accepted by S1, S2 ✓ a majority". */
 function Quorum({ quorum }: { quorum: ProofQuorumView }) {
   const { ballot, did, acceptors, isMajority, isOtherConfiguration } = quorum;
   return (

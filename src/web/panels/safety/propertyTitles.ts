@@ -1,4 +1,7 @@
-/** Each safety property in one line of the panel, by id. Its full statement opens on request. */
+/**
+ * A one-line title for each safety property, by id. The Safety tab shows the full statement when
+ * the user expands the row.
+ */
 export const PROPERTY_TITLES: Readonly<Record<string, string>> = {
   'SD-agreement': 'Only one value is chosen',
   'SD-validity': 'Only a proposed value is chosen',

@@ -10,11 +10,14 @@ const loadStatechartDialog = () => import('./StatechartDialog.tsx');
 
 interface MachineStripProps {
   readonly subject: StripSubject;
-  /** A slide shows only the server that it names. */
+  /** Whether to show only the server in `subject`, as on a slide that names one server. */
   readonly isSingle?: boolean;
 }
 
-/** An open statechart stays with its server while the strip goes on to another. */
+/**
+ * The server and role whose statechart dialog is open. The dialog stays on that server even when
+ * the row of state machines moves on to another.
+ */
 interface OpenChart {
   readonly server: Address;
   readonly role: string;

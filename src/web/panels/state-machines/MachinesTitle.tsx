@@ -9,7 +9,10 @@ import { usePickServer } from '../../hooks/usePickServer.ts';
 import { useSession } from '../../hooks/useSession.ts';
 import { StripSlot } from './StripRoles.tsx';
 
-/** Says whose transitions the sandbox shows, with a menu to pick another server. */
+/**
+ * The title of the sandbox's row of state machines. It names the server whose transitions are
+ * shown, with a menu to pick another.
+ */
 export function MachinesTitle({ subject }: { readonly subject: StripSubject }): ReactElement {
   const isPicked = useSession(getPickedServer) !== null;
   return (

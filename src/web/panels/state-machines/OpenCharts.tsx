@@ -15,20 +15,29 @@ import { useChartRoles } from './useChartRoles.ts';
 import { usePinnableSubject } from './usePinnableSubject.ts';
 import { useShowRole } from './useShowRole.ts';
 
-/** In em. The narrowest chart still needs room for its role's name and sentence. */
+/**
+ * The minimum width of a statechart's column, in em. Even a narrow chart needs space for its role's
+ * name and its sentence.
+ */
 const MIN_CHART_WIDTH = 13.5;
 const CHART_PADDING = 1.7;
-/** In em: the list of roles and the tools, which stand on either side of a single chart. */
+/**
+ * The widths of the list of roles and of the tool buttons, in em. They are on either side of the
+ * statechart when only one chart fits.
+ */
 const SIDE_WIDTHS = { roles: 13, tools: 17 };
 
 interface OpenChartsProps {
-  /** Its chart is always drawn, and the others are if all fit. */
+  /**
+   * The role that the user opened. Its statechart is always drawn, and the other roles' charts are
+   * drawn only if all of them fit.
+   */
   readonly openRole: string;
   onOpen(role: string): void;
   onFold(): void;
 }
 
-/** The full statecharts, in the strip's place. */
+/** Shows the roles' full statecharts in place of the compact row of state machines. */
 export function OpenCharts({ openRole, onOpen, onFold }: OpenChartsProps): ReactElement {
   const { subject, onPick } = usePinnableSubject();
   const { server } = subject;

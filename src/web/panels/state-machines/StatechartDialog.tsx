@@ -18,7 +18,7 @@ interface StatechartDialogProps {
   onClose(): void;
 }
 
-/** The full statechart of one role in the strip. */
+/** A dialog with the full statechart of one role, opened from the row of state machines. */
 export function StatechartDialog({
   subject,
   role,

@@ -12,20 +12,27 @@ import {
 } from '../inspector/roles/machineLayout.ts';
 import type { OccupiedRole, RowOptions } from './layoutRow.ts';
 
-/** All lengths are in em. */
+/**
+ * The height of a one-line state machine, with badges for all servers or for a single server. All
+ * lengths in this file are in em.
+ */
 const HEIGHT = { all: 2, single: 1.71 };
 const PILL_MARGIN = 0.08;
 const STATE_GAP = 0.4;
 const ELLIPSIS_WIDTH = 1;
 
 interface Detail {
-  /** How many discs a state has before they become a count. */
+  /** The maximum number of server badges on one state. More servers are merged into a count. */
   readonly capacity: number;
   readonly maxStates: number;
 }
 
 const FULL_DETAIL: Detail = { capacity: 5, maxStates: Infinity };
-/** Names are never shortened. Discs become counts, and then other servers' states become an ellipsis. */
+/**
+ * The reduced levels of detail to try, in order, when the one-line state machines are too wide.
+ * State names are never shortened. First the server badges become counts, and then other servers'
+ * states become an ellipsis.
+ */
 const LESSER_DETAILS: readonly Detail[] = [
   { capacity: 2, maxStates: Infinity },
   { capacity: 1, maxStates: Infinity },
@@ -33,7 +40,10 @@ const LESSER_DETAILS: readonly Detail[] = [
   { capacity: 1, maxStates: 1 },
 ];
 
-/** Only the occupied states of roles that share a line, each followed by its discs. */
+/**
+ * Lays out the state machines of several roles on one line of this width. It shows only the states
+ * that some server is in, each followed by its servers' badges.
+ */
 export function layoutLine(
   roles: readonly OccupiedRole[],
   width: number,
@@ -57,7 +67,8 @@ function layoutOccupied(
   const height = isSingle ? HEIGHT.single : HEIGHT.all;
   const level = { y: PILL_MARGIN, height: height - 2 * PILL_MARGIN };
   const occupied = view.machine.states.filter((name) => discs.some(({ state }) => state === name));
-  // The subject's state matters most, and after it those that are furthest along.
+  // The state of the server being followed matters most, and then the states that are furthest
+  // along.
   const kept = occupied
     .toSorted((a, b) => Number(a === view.state) - Number(b === view.state))
     .slice(-maxStates);

@@ -18,7 +18,7 @@ import {
 import { getRowArrows } from './rowArrows.ts';
 import { getRowStates, type RowStates } from './rowStates.ts';
 
-/** A role with the servers on its states. */
+/** A role's state machine, together with the state that each server is in. */
 export interface OccupiedRole {
   readonly view: StripRole;
   readonly discs: readonly RoleDisc[];
@@ -26,20 +26,29 @@ export interface OccupiedRole {
 
 export interface RowOptions {
   readonly subject: Address;
-  /** Only the subject has a disc, which stands inside its pill. */
+  /**
+   * Whether only the server `subject` gets a badge. That badge is then drawn inside its state's
+   * box.
+   */
   readonly isSingle: boolean;
 }
 
-/** All lengths are in em. */
+/**
+ * The vertical positions in a compact state machine: `path` for the usual states, and `above` for
+ * the state drawn above them. All lengths in this file are in em.
+ */
 const LEVELS = {
   all: { above: { y: 0.3, height: 1.6 }, path: { y: 2.1, height: PILL_HEIGHT }, height: 6.3 },
   single: { above: { y: 0.05, height: 1.3 }, path: { y: 1.45, height: 1.95 }, height: 3.4 },
 };
 const ROOMY_PILL = 6.8;
-/** Three discs stand under it. */
+/**
+ * The minimum width of a state's box, in em. It leaves space for three server badges below the
+ * state.
+ */
 const MIN_PILL = 5.2;
 const ARROW = { tight: 1.4, roomy: 3.6 };
-/** The gap between a disc and the pill above it. */
+/** The gap between a server's badge and the state box above it, in em. */
 const RING_GAP = 0.15;
 const HELD_DISC_WIDTH = 1.45;
 const DETOUR_PADDING = 0.4;
@@ -48,14 +57,20 @@ const DETOUR_CAPACITY = 2;
 const getTightWidth = (name: string, isSingle: boolean): number =>
   Math.max(getPillWidth(name), isSingle ? 0 : MIN_PILL);
 
-/** The width of a machine whose pills have shrunk to their names. */
+/**
+ * Returns the minimum width of a role's compact state machine, in which each state's box has shrunk
+ * to fit its name.
+ */
 export function getMinRowWidth(view: StripRole, isSingle: boolean): number {
   const { usual } = getRowStates(view);
   const pills = sum(usual, (name) => getTightWidth(name, isSingle));
   return pills + (usual.length - 1) * ARROW.tight + (isSingle ? HELD_DISC_WIDTH : 0);
 }
 
-/** The usual path runs from left to right, with the discs under it and any other state above it. */
+/**
+ * Lays out a role's compact state machine. The states of its usual path run from left to right,
+ * with the servers' badges under them. Any other state is drawn above that path.
+ */
 export function layoutRow(
   { view, discs }: OccupiedRole,
   width: number,
@@ -78,12 +93,13 @@ export function layoutRow(
     const holdsDisc = isSingle && isOccupied(name);
     const nameWidth = getTightWidth(name, isSingle) + roominess * getGrowth(name);
     const pill = { x, width: nameWidth + (holdsDisc ? HELD_DISC_WIDTH : 0), ...levels.path };
-    // Discs may reach under the arrows, as long as they stay clearly apart from the next state's.
+    // Badges may extend under the arrows, as long as they stay clearly apart from the next state's
+    // badges.
     const capacity = Math.max(3, Math.floor((pill.width + gap / 2) / DISC_PITCH));
     const here = getDiscMarks(discs, name, subject, capacity);
     const roundEnd = { ...pill, x: x + pill.width - pill.height, width: pill.height };
     const below = getMarksBox({ ...pill, height: pill.height + RING_GAP }, 'below', here.length);
-    // Under the last pill there is no arrow to reach under, only the row's end.
+    // The last state has no arrow after it, so its badges must stay within the row.
     const inRow = { ...below, x: Math.min(below.x, width - below.width) };
     marks.push(...placeMarks(here, holdsDisc ? roundEnd : inRow));
     path.push({ name, shape: holdsDisc ? 'holder' : 'pill', ...pill });
@@ -112,7 +128,11 @@ export function layoutRow(
   };
 }
 
-/** A detour is in the middle of its arc, and another end stands above the usual one. */
+/**
+ * Returns the left edge of the state that is drawn above a machine's usual path. A state that leads
+ * back to the path is centred between where it leaves and rejoins the path. An alternative final
+ * state goes above the usual final state.
+ */
 function findLeftEdge(
   { fork, join }: RowStates,
   path: readonly PlacedState[],

@@ -8,28 +8,39 @@ import { getMinRowWidth, layoutRow, type OccupiedRole, type RowOptions } from '.
 import { getRowStates } from './rowStates.ts';
 
 /**
+ * How the roles' state machines are arranged:
  * - `row`: the whole machines, side by side.
- * - `wrapped`: a slide's whole machines, in two rows.
- * - `list`: a line for each role, with its occupied states and its reason.
- * - `stacked`: the same, with the states under the reason.
- * - `line`: all roles' occupied states on one line.
- * - `split-line`: the same, with the roles' names above their states.
+ * - `wrapped`: the whole machines in two rows, on a slide.
+ * - `list`: one line per role, with the states that servers are in and the reason for the last
+ *   transition.
+ * - `stacked`: like `list`, but with the states under the reason.
+ * - `line`: the states that servers are in, for all roles on one line.
+ * - `split-line`: like `line`, but with the roles' names above their states.
  */
 type Arrangement = 'row' | 'wrapped' | 'list' | 'stacked' | 'line' | 'split-line';
 
-/** All lengths are in em. The arrangement depends only on the width and the protocol, so the height is fixed for a run. */
+/**
+ * The layout of the row of state machines. All lengths are in em. The arrangement depends only on
+ * the width and the protocol, so the height does not change during a run.
+ */
 interface StripLayout {
   readonly arrangement: Arrangement;
   readonly gap: number;
   readonly machines: readonly MachineLayout[];
-  /** For each role, whether its reason stands under its name, for lack of room beside it. */
+  /**
+   * For each role, whether the reason for its last transition goes under its name, because it does
+   * not fit beside the name.
+   */
   readonly hasWordsBelow?: readonly boolean[];
-  /** The title has room for the strip's name as well as for the slot. */
+  /** Whether the title has space for the words "State machines" as well as for the slot. */
   readonly hasLongTitle: boolean;
 }
 
 interface StripColumn extends OccupiedRole {
-  /** All roles that may take this place, and so need room in it. */
+  /**
+   * All the roles that may be shown in this column during a run. The column must be wide enough for
+   * each of them.
+   */
   readonly candidates: readonly StripRole[];
 }
 
@@ -38,13 +49,19 @@ interface StripOptions extends RowOptions {
 }
 
 const GAP = { line: 1, tight: 1.5, roomy: 3.6 };
-/** Each gap gets this share of the width that the row has to spare. */
+/** The fraction of the row's spare width that is added to each gap between two state machines. */
 const GAP_SHARE = 0.2;
 const TITLE_WIDTH = { short: 9.6, withMenu: 11, long: 17.5 };
 const NAME_GAP = 0.6;
-/** For example, "S2 promises 1.S3: ", or without a verb "S2: ". */
+/**
+ * The width, in em, of the words that precede a transition's reason. They are "S2 promises 1.S3: "
+ * with a verb, and "S2: " without one.
+ */
 const ACTION_WIDTH = { withVerb: 8.5, withoutVerb: 2 };
-/** Reasons are set in regular type, which is narrower than the estimate. */
+/**
+ * The factor that corrects the estimated width of a transition's reason. Reasons are set in a
+ * regular font weight, which is narrower than the estimate.
+ */
 const REGULAR_TYPE = 0.97;
 const MIN_WIDTH = { wrapped: 40, list: 50, line: 68, lineWithLongTitle: 88 };
 const LISTED_STATES_WIDTH = { all: 22, single: 8.3 };
@@ -60,7 +77,10 @@ function getWordsWidth({ summary }: StripRole, isSingle: boolean): number {
   );
 }
 
-/** Chooses how the roles share the strip's width, and lays out their machines. */
+/**
+ * Chooses how to arrange the roles' state machines in a row of this width, and lays out each
+ * machine.
+ */
 export function layoutStrip(
   columns: readonly StripColumn[],
   width: number,
@@ -104,11 +124,14 @@ function layoutBrief(
 interface ColumnNeeds {
   readonly column: StripColumn;
   readonly min: number;
-  /** The width from which the reason fits beside the name. */
+  /** The minimum column width at which the reason for a transition fits beside the role's name. */
   readonly head: number;
 }
 
-/** @param hasTitle the strip's title ends this column's first line */
+/**
+ * Returns the widths that one role's column needs in the row of state machines.
+ * @param hasTitle whether the row's title is at the end of this column's first line
+ */
 function measureColumn(column: StripColumn, hasTitle: boolean, isSingle: boolean): ColumnNeeds {
   const shortTitle = isSingle ? TITLE_WIDTH.short : TITLE_WIDTH.withMenu;
   const getHeadWidth = (view: StripRole): number =>
@@ -128,7 +151,10 @@ function measureColumn(column: StripColumn, hasTitle: boolean, isSingle: boolean
   };
 }
 
-/** Returns null if the whole machines do not fit. */
+/**
+ * Lays out every role's whole state machine side by side, or in two rows on a slide. Returns null
+ * if they do not fit.
+ */
 function layoutWhole(
   columns: readonly StripColumn[],
   width: number,
@@ -139,7 +165,8 @@ function layoutWhole(
   const tight = columns.map((column) => measureColumn(column, column === last, isSingle));
   const gapCount = columns.length - 1;
   const room = width - gapCount * GAP.tight;
-  // Spare width first goes to the reasons. The last role's shares its line with the title, and would need too much.
+  // Spare width first goes to the reasons. The last role is excluded, because its reason shares a
+  // line with the title and would need too much.
   const generous = tight.map((one) =>
     one.column === last ? one : { ...one, min: Math.max(one.min, one.head) },
   );

@@ -7,17 +7,28 @@ import { leadsTo, type RowStates } from './rowStates.ts';
 
 type Move = readonly [from: PlacedState, to: PlacedState];
 
-/** How far from a pill's end an arc meets it, in em. A jump passes outside the detour's arc. */
+/**
+ * How far from the end of a state's box an arrow meets the box, in em. `arc` is for arrows to or
+ * from the state above the path. `jump` is for arrows that skip states, which pass outside those
+ * arcs.
+ */
 const INSET = { arc: 1.1, jump: 0.4 };
-/** An arc needs this much room beside its state for its corner and its tip. */
+/**
+ * The minimum length, in em, of the horizontal part of an arrow to or from the state above the
+ * path. It has to fit the arrow's corner and its head.
+ */
 const MIN_ARC_RUN = 0.9;
-/** Opposite arrows between two neighbours run this far from the middle. */
+/**
+ * How far each of two opposite arrows between adjacent states is offset from the centre line, in
+ * em.
+ */
 const TWO_WAY_OFFSET = 0.35;
 const LOW_JUMP_HEIGHT = 0.7;
 
 /**
- * The usual path, the way back, the way through the state above it, and the transition just taken.
- * @param above the state off the usual path, as wide as it is with its discs
+ * Returns the arrows of a compact state machine: those along its usual path, one that leads back,
+ * those through the state above the path, and the transition just taken.
+ * @param above the state that is drawn above the usual path. Its width includes its server badges.
  */
 export function getRowArrows(
   role: StripRole,
@@ -33,7 +44,11 @@ export function getRowArrows(
     return from && to && leadsTo(role, from.name, to.name) ? [[from, to]] : [];
   }
 
-  /** Each side of the state above has room for one arrow, so the one just taken replaces the usual one. */
+  /**
+   * Returns a key for the position that an arrow occupies. Each side of the state above the path
+   * has space for one arrow, so the transition just taken replaces the usual arrow with the same
+   * key.
+   */
   function getTrack([from, to]: Move): string {
     const isArc = from === above || to === above;
     if (!isArc) return `${from.name} ${to.name}`;
@@ -43,7 +58,7 @@ export function getRowArrows(
   }
 
   const [taken] = findMove(role.main?.from, role.main?.to);
-  // A detour is a way back of its own.
+  // If the state above the path already leads back, no other arrow back is needed.
   const waysBack = join
     ? []
     : path.slice(0, -1).flatMap(({ name }) => findMove(path.at(-1)?.name, name));
@@ -91,7 +106,10 @@ export function getRowArrows(
 
 const isLeftOf = (a: PlacedState, b: PlacedState): boolean => getCentre(a).x < getCentre(b).x;
 
-/** Leads up from a state on the path, and then sideways into the state above. */
+/**
+ * Returns the points of an arrow that goes up from a state on the usual path, and then sideways
+ * into the state above the path.
+ */
 function getArc(lower: PlacedState, upper: PlacedState): readonly Point[] {
   const x = isLeftOf(lower, upper)
     ? Math.min(lower.x + INSET.arc, upper.x - MIN_ARC_RUN)

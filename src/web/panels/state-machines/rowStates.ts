@@ -1,13 +1,21 @@
 import type { StripRole } from '#engine/session/views/stripRoles';
 
-/** The parts of a machine in the row. */
+/**
+ * A role's states as the compact state machine draws them: those on its usual path, and the others.
+ */
 export interface RowStates {
   readonly usual: readonly string[];
-  /** These share one place above the usual path: no run has two of them occupied at once. */
+  /**
+   * The states that are not on the usual path. They share one position above it, because no run has
+   * servers in two of them at once.
+   */
   readonly others: readonly string[];
-  /** The last usual state that leads to the others. */
+  /** The last state on the usual path that has a transition to one of the `others`. */
   readonly fork: string | undefined;
-  /** The first usual state to which they lead back. If there is none, they are ends and not a detour. */
+  /**
+   * The first state on the usual path that one of the `others` leads back to. Undefined if the
+   * `others` are final states.
+   */
   readonly join: string | undefined;
 }
 

@@ -8,11 +8,17 @@ import type { OccupiedRole } from './layoutRow.ts';
 
 export interface StripPlace {
   readonly shown: StripRole;
-  /** All roles that may take this place, and so need room in it. */
+  /**
+   * All the roles that may be shown in this position of the row. The position must be wide enough
+   * for each of them.
+   */
   readonly candidates: readonly StripRole[];
 }
 
-/** A place that several roles share goes to one that has just moved, or else to one that is running. */
+/**
+ * Chooses the role to show in each position of the row of state machines. If several roles share a
+ * position, it prefers one that has just taken a transition, and then one that is running.
+ */
 export function fillStripPlaces(
   roles: readonly StripRole[],
   snapshot: Snapshot,
@@ -30,7 +36,10 @@ export function fillStripPlaces(
   });
 }
 
-/** A proposer that only learned the decision has a pale disc, and the row leaves out that transition. */
+/**
+ * Returns a role's state machine together with its servers' badges. If the followed server's
+ * proposer only learned the decision, that transition is replaced by the note "did not propose".
+ */
 export function occupyRole(
   view: StripRole,
   snapshot: Snapshot,

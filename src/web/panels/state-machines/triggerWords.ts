@@ -1,6 +1,7 @@
 /**
- * What set a transition off, by the name of its event. Unlike a reason such as "a majority accepted",
- * this says nothing about a guard, so it stays true when a bug has changed the guards.
+ * A description of what triggered a transition, by the name of its event. Unlike a reason such as
+ * "a majority accepted", it says nothing about a guard, so it stays true when a bug has changed the
+ * guards.
  */
 const TRIGGERS: Readonly<Record<string, string>> = {
   PREPARE: 'a prepare arrived',

@@ -1,7 +1,10 @@
 import type { StripSubject } from '#engine/session/views/subject';
 import { useTransitionFrame } from '../../hooks/useTransition.ts';
 
-/** During a transition, a machine must not move before the message that moves it has arrived. */
+/**
+ * Returns `subject` with its `lastEvent` held back to match the current animation. A state machine
+ * then does not change state before the message that triggers the change has arrived.
+ */
 export function useArrivedSubject(subject: StripSubject): StripSubject {
   const { phase } = useTransitionFrame();
   if (!phase) return subject;

@@ -4,13 +4,16 @@ import { useSession } from '../../hooks/useSession.ts';
 import { useStripRoles } from './useStripRoles.ts';
 
 export interface ChartRole extends StripRole {
-  /** Its transition was taken before the events that the caption is about. */
+  /** Whether the role's last transition was taken before the events that the caption is about. */
   readonly isEarlier: boolean;
 }
 
-/** Like the strip's roles, but one that has not just moved keeps its last transition. */
+/**
+ * Returns the roles for the full statecharts. Unlike in `useStripRoles`, a role that has not just
+ * taken a transition keeps its most recent one while the run is paused.
+ */
 export function useChartRoles(subject: StripSubject): readonly ChartRole[] {
-  // Looking further back repeats many events, which would slow a playing run down.
+  // Looking further back replays many events, which would slow down a playing run.
   const isPlaying = useSession((state) => state.playing);
   const current = useStripRoles(subject);
   const earlier = useStripRoles(isPlaying ? null : { ...subject, firstEvent: 1 });

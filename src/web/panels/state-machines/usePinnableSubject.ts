@@ -5,7 +5,10 @@ import { useSubject } from '../../hooks/useSubject.ts';
 import type { DiscOptions } from '../inspector/roles/useDiscs.ts';
 import { useArrivedSubject } from './useArrivedSubject.ts';
 
-/** In the sandbox, a click on a disc pins its server, and a second click lets it go. */
+/**
+ * Returns the server that the sandbox's state machines follow, and a click handler for the servers'
+ * badges. A click pins that server, and a second click unpins it.
+ */
 export function usePinnableSubject(): DiscOptions {
   const subject = useArrivedSubject(useSubject());
   const picked = useSession(getPickedServer);

@@ -1,6 +1,9 @@
 import { useSession } from '../../hooks/useSession.ts';
 
-/** Whether the machines give the reasons for their transitions. While Keep sending plays, these change too quickly to be read. */
+/**
+ * Whether the state machines show the reasons for their transitions. The reasons are hidden while
+ * the run plays with *Keep sending* on, because they would change too quickly to read.
+ */
 export function useShowsReasons(): boolean {
   return useSession(({ playing, keepsSending }) => !(playing && keepsSending));
 }

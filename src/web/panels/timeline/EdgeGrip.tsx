@@ -6,15 +6,20 @@ import './edgeGrip.css';
 const KEY_STEP = 0.04;
 
 interface EdgeGripProps {
-  /** The log's share of the picture's width. */
+  /** The log's current width, as a fraction of the width of the timeline and log together. */
   readonly share: number;
   /** The id of the log's element. */
   readonly logId: string;
-  /** Null returns to the run's own edge. */
+  /**
+   * Called with the log's new fraction of the width, or with null to reset it to the run's default.
+   */
   onChange(share: number | null): void;
 }
 
-/** Moves the edge between the timeline and the log. It must be a child of the box that holds both. */
+/**
+ * The draggable divider between the timeline and the log. It must be a child of the element that
+ * contains both.
+ */
 export function EdgeGrip({ share, logId, onChange }: EdgeGripProps): ReactElement {
   const { least, most } = DRAGGED_SHARES;
   const grab = useRef({ x: 0, share });

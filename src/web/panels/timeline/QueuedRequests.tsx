@@ -13,10 +13,13 @@ interface QueuedRequestsProps {
   readonly drawing: TimelineDrawing;
 }
 
-/** The requests that the clients have not sent yet, as chips on their lanes. */
+/**
+ * Shows the requests that each client has queued but not yet sent, as small badges on the client's
+ * lane in the timeline.
+ */
 export function QueuedRequests({ clients, drawing }: QueuedRequestsProps): ReactNode {
   const { layout, fontSize, nameWidth } = drawing;
-  // In the pictures with columns, the clients have no lanes.
+  // In the views with columns, the clients have no lanes.
   if (layout.columns) return null;
   const queues = clients
     .filter((client) => getQueueLength(client) > 0)

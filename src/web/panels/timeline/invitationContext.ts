@@ -3,9 +3,12 @@ import type { TimelineDrawing } from '../../diagrams/timeline/view/Timeline.tsx'
 
 export interface Invitation {
   render(drawing: TimelineDrawing): ReactNode;
-  /** The user has clicked a message or a lane. */
+  /** Hides the invitation. It is called once the user has clicked a message or a lane. */
   dismiss(): void;
 }
 
-/** A screen provides this for as long as it invites the user to click on the timeline. */
+/**
+ * The hint that invites the user to click on the timeline. A screen provides it for as long as the
+ * hint should be shown.
+ */
 export const InvitationContext = createContext<Invitation | null>(null);

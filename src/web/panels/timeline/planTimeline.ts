@@ -13,7 +13,10 @@ import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.
 import type { TimelineOptions } from './timelineOptions.ts';
 import { findPlan } from './timelinePlan.ts';
 
-/** One of the timeline's three pictures, and what it will grow into. */
+/**
+ * The current model of the timeline (*Messages*, *Ballots* or *Instances*), together with its plan.
+ * The plan is the timeline as it will look later, which lets the layout reserve space in advance.
+ */
 export interface PlannedTimeline {
   readonly source: TimelineSource;
   readonly options: TimelineOptions;
@@ -41,7 +44,10 @@ export function planTimeline(
   return { source, options, model, plan };
 }
 
-/** The model to draw, which takes its positions from the plan. */
+/**
+ * Returns the timeline model to draw, with its plan (the timeline as it will look later) attached.
+ * The layout takes its positions from the plan, so arrows do not move as new ones appear.
+ */
 export function attachPlan({ source, options, model, plan }: PlannedTimeline): TimelineModel {
   const planned = plan
     ? { ...addPlannedArrows(source, model, plan, options.messages), plan }
@@ -55,12 +61,16 @@ function findForecast(
   record: CurrentBranchReader,
 ): Forecast | null {
   if (forecastUse === 'never') return null;
-  // A panel that renders out of turn may still show a branch that the session has left.
+  // A panel whose rendering is throttled may still show a branch that the session has left.
   const isOnCurrentBranch = present.snapshot === record.snapshotAt(present.eventIndex);
   return isOnCurrentBranch ? getForecast(record, present, forecastUse === 'always') : null;
 }
 
-/** A routine message is drawn only if something comes of it. The plan tells that in time for it to travel. */
+/**
+ * Adds the in-flight routine messages, such as heartbeats, that the future timeline `plan` draws. A
+ * routine message is drawn only if it turns out to have an effect. The plan reveals that early
+ * enough to show the message in flight.
+ */
 function addPlannedArrows(
   source: TimelineSource,
   model: TimelineModel,

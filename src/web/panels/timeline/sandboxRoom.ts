@@ -2,7 +2,10 @@ import type { SessionState } from '#engine/session/state/state';
 import { SANDBOX_ROOM, type TimelineRoom } from '../../diagrams/rowScale.ts';
 import { isDrawnWhole } from '../../diagrams/timeline/model/wholeRunTimeline.ts';
 
-/** A run without bands has no titles, brackets or tallies, and leaves their room to the lanes. */
+/**
+ * The timeline's space settings for a run that is not divided into bands (sections for its rounds).
+ * Such a run has no titles, brackets or vote counts, so the lanes get that space.
+ */
 const ROOM_WITHOUT_BANDS: TimelineRoom = {
   ...SANDBOX_ROOM,
   headers: [{ aboveLanes: 2.3, aboveGrid: 2.6, rowHeight: 3 }],

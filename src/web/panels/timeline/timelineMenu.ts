@@ -23,7 +23,10 @@ import {
 import type { Command } from '../../services/commands/command.ts';
 import { getCommand } from '../../services/commands/command.ts';
 
-/** Besides an arrow or a moment on a lane: a note or marker, or a server's name. */
+/**
+ * What the timeline's context menu is about: a message's arrow, a moment on a lane, an event (from
+ * a note or marker), or a server (from its name).
+ */
 export type TimelineMenuSubject =
   | Extract<TimelineTarget, { readonly kind: 'arrow' | 'lane' }>
   | { readonly kind: 'event'; readonly step: number }
@@ -82,7 +85,11 @@ function offerProposal(
   ];
 }
 
-/** A mark in *Ballots* stands for a request and its reply, so the request's menu reaches both. */
+/**
+ * Returns the extra menu commands for a request that has been answered: drop or restore its reply,
+ * and crash its receiver just after replying. One marker in the *Ballots* view represents both a
+ * request and its reply, so the menu has to cover both.
+ */
 function offerAfterArrival(
   { store, record }: Session,
   request: TracedMessage,
@@ -105,7 +112,10 @@ function offerAfterArrival(
   );
 }
 
-/** What a click there does, its alternatives, and the ways to look at it instead. */
+/**
+ * Returns the timeline's context menu for a message, event, moment or server. It has the action of
+ * a plain click, the alternative actions, and commands to go to or inspect the subject.
+ */
 export function getTimelineMenu(session: Session, subject: TimelineMenuSubject | null): Menu {
   const { record, store } = session;
   const { trace, preferences, eventIndex } = store.getState();
@@ -156,7 +166,10 @@ export function getTimelineMenu(session: Session, subject: TimelineMenuSubject |
   };
 }
 
-/** A puzzle's menu has only the move that a click there makes, and the way to that moment. Anything else would end the puzzle. */
+/**
+ * Returns the timeline's context menu during a puzzle. It has only the move that a click would
+ * make, and *Go to this moment*. Any other command would end the puzzle.
+ */
 export function getPuzzleMenu(
   session: Session,
   subject: TimelineMenuSubject | null,

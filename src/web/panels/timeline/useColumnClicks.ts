@@ -6,7 +6,10 @@ import { useHasDetails, usePageSession } from '../../hooks/useSession.ts';
 import { useProtocolTerms } from '../../hooks/useVocabulary.ts';
 import type { TimelineView } from './useTimelineView.ts';
 
-/** What a click on a band's title, a column or a fold does. It changes the view, and never the run. */
+/**
+ * Returns a function that gives the click action for a round's title, a column, or a group of
+ * collapsed columns in the timeline. These actions only navigate, and never change the run.
+ */
 export function useColumnClicks(
   view: TimelineView,
   picture: PictureName,
@@ -28,7 +31,7 @@ export function useColumnClicks(
       };
     }
     if (target.kind !== 'fold') return null;
-    // Beside the arrows there is no room to pan.
+    // The *Messages* view has no space to pan to the hidden columns.
     if (picture === 'messages')
       return {
         label: `show all ${position}s`,

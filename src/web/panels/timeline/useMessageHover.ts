@@ -3,8 +3,9 @@ import { POINTING_DELAY_MS } from '../../design-system/reasonSubjects.ts';
 import { usePageSession } from '../../hooks/useSession.ts';
 
 /**
- * Returns a function that tells the other panels which message is pointed at.
- * @param waits for a picture whose marks lie so close that the log would flicker as the pointer crosses them
+ * Returns a function that tells the other panels which message the user is hovering over.
+ * @param waits whether to report the hover only after a short delay. Use it for a view whose
+ *   markers are so close together that the log would flicker as the pointer crosses them.
  */
 export function useMessageHover(waits: boolean): (id: number | null) => void {
   const session = usePageSession();

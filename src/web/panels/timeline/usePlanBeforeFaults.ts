@@ -5,8 +5,9 @@ import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.
 import type { PlannedTimeline } from './planTimeline.ts';
 
 /**
- * A fault changes the run's future, and so its plan. Until time advances, the arrows keep the
- * places that they had before it, so that a series of clicks finds them there.
+ * Returns the plan (the future timeline from which arrows take their positions), and holds it
+ * steady while the user adds faults. A fault changes the run's future and therefore its plan.
+ * Keeping the old plan until time advances leaves the arrows in place for a series of clicks.
  */
 export function usePlanBeforeFaults({
   source,
@@ -26,7 +27,10 @@ export function usePlanBeforeFaults({
   return keepsPlan ? before.plan : plan;
 }
 
-/** Whether the run ends with the user's faults, and has had nothing else since the earlier frame. */
+/**
+ * Whether the only events since the earlier render are faults that the user has added, and there is
+ * at least one.
+ */
 function hasOnlyFaultsSince(now: TimelineSource, earlier: TimelineSource): boolean {
   const { trace, eventIndex, scenario } = now;
   const isFault = (index: number): boolean =>

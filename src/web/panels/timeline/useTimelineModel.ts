@@ -11,7 +11,10 @@ import {
 import { usePlanBeforeFaults } from './usePlanBeforeFaults.ts';
 import { useTimelineSource } from './useTimelineSource.ts';
 
-/** The timeline of the sandbox and Home, as one of its three pictures. */
+/**
+ * Returns the timeline model for the sandbox or the Home page, in the *Messages*, *Ballots* or
+ * *Instances* view.
+ */
 export function useTimelineModel(settings: TimelineSettings): TimelineModel {
   const record = useSessionPart('record');
   const source = useTimelineSource();
@@ -21,7 +24,10 @@ export function useTimelineModel(settings: TimelineSettings): TimelineModel {
   return useMemo(() => attachPlan({ ...planned, plan }), [planned, plan]);
 }
 
-/** Most changes of the session leave the options as they are, and must not build the picture again. */
+/**
+ * Returns the timeline's options, and keeps the same object while they are unchanged. Most session
+ * updates do not affect them, and must not cause the timeline to be rebuilt.
+ */
 function useTimelineOptions(settings: TimelineSettings): TimelineOptions {
   const latest = useRef<TimelineOptions>(null);
   return useSession((state) => {
@@ -36,7 +42,10 @@ function areEqual(a: TimelineOptions, b: TimelineOptions): boolean {
   return listParts(a).every((part, i) => shallow(part, otherParts[i]));
 }
 
-/** The objects within the options that are made anew each time. */
+/**
+ * Splits the timeline's options into the nested objects that are recreated on every call, so that
+ * each can be compared shallowly.
+ */
 function listParts({ messages, columns, ...general }: TimelineOptions): readonly unknown[] {
   const { filter, slide, ...arrows } = messages;
   return [general, columns, arrows, filter, slide];

@@ -2,7 +2,10 @@ import { useMemo } from 'react';
 import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
 import { useSession, useSessionPart } from '../../hooks/useSession.ts';
 
-/** The session's current branch, up to the cursor. */
+/**
+ * Returns the data from which the timeline is built: the run's current branch, up to the playback
+ * position.
+ */
 export function useTimelineSource(): TimelineSource {
   const records = useSessionPart('record');
   const scenario = useSession((state) => state.scenario);

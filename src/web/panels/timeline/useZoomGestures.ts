@@ -3,14 +3,15 @@ import { type D3ZoomEvent, type ZoomTransform, zoom, zoomIdentity, zoomTransform
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 import { type TimelineView, WHOLE_RUN_SCALE, ZOOM_EXTENT } from './useTimelineView.ts';
 
-/** About the width that a message takes at zoom 1. */
+/** The approximate width that one message takes in the timeline at zoom 1, in pixels. */
 export const PIXELS_PER_MESSAGE = 48;
 /** One notch of a mouse wheel zooms by at most this power of two. */
 const MAX_WHEEL_STEP = 0.5;
 
 /**
- * Dragging and sideways scrolling pan; a pinch, or the wheel with Ctrl, zooms around the pointer.
- * The wheel alone and a vertical swipe scroll the page.
+ * Adds pan and zoom gestures to the timeline. Dragging or scrolling sideways pans. Pinching, or
+ * using the wheel with Ctrl, zooms around the pointer. The wheel alone and a vertical swipe still
+ * scroll the page.
  */
 export function useZoomGestures(
   ref: RefObject<HTMLElement | null>,
@@ -25,7 +26,10 @@ export function useZoomGestures(
     const element = ref.current;
     if (!element) return;
     let previous = zoomIdentity;
-    /** The part of a message by which the view lags behind the gesture. */
+    /**
+     * The distance panned but not yet applied, as a fraction of one message. The view pans only by
+     * whole messages.
+     */
     let remainder = 0;
     const behavior = zoom<HTMLElement, unknown>()
       .scaleExtent(ZOOM_EXTENT)
@@ -45,7 +49,10 @@ export function useZoomGestures(
       });
     const selection = select(element).call(behavior).on('dblclick.zoom', null);
 
-    /** Buttons and keys zoom too, so each gesture starts from the zoom that is shown. */
+    /**
+     * Syncs d3's zoom transform with the zoom that is shown. Buttons and keys also zoom, so each
+     * gesture has to start from the current value.
+     */
     function adoptZoom(): void {
       const k = latest.current.zoom || WHOLE_RUN_SCALE;
       if (k === zoomTransform(element as HTMLElement).k) return;
@@ -58,7 +65,8 @@ export function useZoomGestures(
       'wheel.page': (event: WheelEvent) => {
         const isSideways = !event.ctrlKey && Math.abs(event.deltaX) > Math.abs(event.deltaY);
         if (!event.ctrlKey && !isSideways) return;
-        // Also at the limits of the zoom, where the browser would zoom the page instead.
+        // Prevent the default even at the zoom limits, where the browser would otherwise zoom the
+        // page.
         event.preventDefault();
         adoptZoom();
         if (isSideways) selection.call(behavior.translateBy, -event.deltaX / previous.k, 0);

@@ -14,8 +14,9 @@ const NONE: readonly string[] = [];
 const loadCompanions = () => import('./RunWithoutBugButton.tsx');
 
 /**
- * Lists the bugs enabled at the cursor. The banner stays visible if a bug is enabled anywhere on
- * the branch, so that the layout does not shift when stepping over a toggle.
+ * Lists the bugs that are enabled at the current event. The banner stays visible if a bug is
+ * enabled anywhere on the run's branch, so that the layout does not shift when the user steps over
+ * a toggle.
  */
 export function ActiveBugsBanner() {
   const session = usePageSession();

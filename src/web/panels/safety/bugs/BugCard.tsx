@@ -11,8 +11,8 @@ import type { BugListing } from './bugListings.ts';
 import { setBugEnabled } from './toggleBugs.ts';
 
 /**
- * A bug's switch and name. When expanded or enabled, it also shows what the bug does and breaks, and
- * offers its lesson and the question whether it is safe.
+ * The card for one bug, with its switch and name. When expanded or enabled, it also shows what the
+ * bug does and what it breaks, with buttons for its lesson and for *Is it still safe?*.
  */
 export const BugCard = memo(function BugCard({
   card,
@@ -87,7 +87,7 @@ export const BugCard = memo(function BugCard({
   );
 });
 
-/** A tooltip cannot hold markup, so it uses Unicode's subscripts. */
+/** Replaces "_a" and "_p" with Unicode subscripts, because a tooltip cannot contain markup. */
 const toTooltip = (text: string): string => text.replace(/_a\b/g, 'ₐ').replace(/_p\b/g, 'ₚ');
 
 function BrokenProperty({ card: { breaks, violatedDescription } }: { card: BugListing }) {

@@ -4,7 +4,10 @@ import { playExperiment } from '#engine/session/experiments/experiments';
 import { createRunWithoutBug, findFeaturedLesson } from '#engine/session/experiments/withoutBug';
 import { usePageSession, useSession } from '../../../hooks/useSession.ts';
 
-/** Leads from a featured bug's run to the same run with correct servers. */
+/**
+ * The *Run without the bug* button. In an experiment that demonstrates a bug, it replays the same
+ * run with correct servers.
+ */
 export function RunWithoutBugButton(): ReactNode {
   const session = usePageSession();
   const scenario = useSession((state) => state.scenario);

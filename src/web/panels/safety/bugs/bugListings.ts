@@ -11,7 +11,7 @@ import type { CatalogueEntry } from '../../../services/scenarios/loadScenario.ts
 
 type Protocol = ClusterSettings['protocol'];
 
-/** A bug as shown in the bug lab. */
+/** A bug as shown in the list of bugs that the user can enable. */
 export interface BugListing extends BugCard {
   readonly summary: string;
   /** The statement of the violated property; null if the bug violates none. */
@@ -20,7 +20,10 @@ export interface BugListing extends BugCard {
   readonly lesson: string | null;
 }
 
-/** The bugs of one role, or those that match a filter only outside their titles. */
+/**
+ * A group in the bug list. It holds either the bugs of one role, or the bugs that match the filter
+ * text only outside their titles.
+ */
 export interface BugListingGroup {
   readonly role: string;
   readonly cards: readonly BugListing[];
@@ -49,7 +52,10 @@ export function getBugListingGroups(
   ];
 }
 
-/** Only the start of a word counts, so "get" is not in "forget". */
+/**
+ * Whether each of `words` is the start of a word in the bug's title. For example, "get" does not
+ * match "forget".
+ */
 function hasWordsInTitle({ title }: BugListing, words: readonly string[]): boolean {
   const titleWords = title.toLowerCase().split(/\s+/);
   return words.every((word) => titleWords.some((it) => it.startsWith(word)));

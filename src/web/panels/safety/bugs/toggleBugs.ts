@@ -4,7 +4,7 @@ import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
 
 type SessionActions = Pick<Session, 'store' | 'actions'>;
 
-/** Takes effect from the cursor on. Other bugs are unchanged. */
+/** Enables or disables one bug from the current event onwards. Other bugs are unchanged. */
 export function setBugEnabled(session: SessionActions, id: string, enabled: boolean): void {
   const { world, protocol } = session.store.getState().snapshot;
   const others = (world.broken ?? []).filter((other) => other !== id);
@@ -13,7 +13,7 @@ export function setBugEnabled(session: SessionActions, id: string, enabled: bool
   else setBugs(session, others, phrase`Bug disabled: ${title}.`);
 }
 
-/** Takes effect from the cursor on. */
+/** Disables all bugs from the current event onwards. */
 export function disableAllBugs(session: SessionActions): void {
   setBugs(session, [], 'All bugs are disabled.');
 }

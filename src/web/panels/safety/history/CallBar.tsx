@@ -13,8 +13,8 @@ interface CallBarProps {
 }
 
 /**
- * A put is filled, an append hatched, and a get hollow and rounded. A call that has not returned
- * fades out.
+ * Draws one client call as a bar in the linearizability diagram. A put is filled, an append is
+ * hatched, and a get is hollow and rounded. A call that has not returned fades out.
  */
 export function CallBar(props: CallBarProps) {
   const { bar, id, geometry, patternIdPrefix, highlighted, focusable, onSelect, onHover } = props;

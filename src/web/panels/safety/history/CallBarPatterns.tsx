@@ -1,6 +1,9 @@
 interface CallBarPatternsProps {
   readonly id: string;
-  /** Time runs downwards, so an open call fades that way. */
+  /**
+   * Whether time runs downwards. The bar of a call that has not returned fades out in the direction
+   * of time.
+   */
   readonly isUpright: boolean;
 }
 

@@ -21,9 +21,9 @@ import { LinearizationMarker } from './LinearizationMarker.tsx';
 export type CallRef = Pick<TimedCall, 'clerk' | 'id'>;
 
 interface CallHistoryDiagramProps {
-  /** Sorted by start time. */
+  /** The client calls to draw, sorted by start time. */
   readonly calls: readonly CallView[];
-  /** One per client. */
+  /** The clients' addresses. Each client gets one lane (a row or column) in the diagram. */
   readonly lanes: readonly Address[];
   readonly highlighted: CallRef | null;
   onSelect(call: CallRef): void;
@@ -31,25 +31,30 @@ interface CallHistoryDiagramProps {
   onHover(call: CallRef | null): void;
   /** Formats a client's name. */
   nameOf?(clerk: Address): string;
-  /** Null if the times are positions in a file. */
+  /**
+   * The unit of the time axis. Pass null if the times are positions in a file and not real times.
+   */
   readonly unit?: 'ms' | null;
   /**
    * Whether a line joins the linearization points. Calls on different keys have no common order.
    */
   readonly connected: boolean;
-  /** Time runs downwards, which suits a narrow panel. */
+  /** Whether time runs downwards instead of to the right, which suits a narrow panel. */
   readonly isUpright?: boolean;
-  /** Whether the numbers are known to follow the log. */
+  /** Whether the calls' numbers in the linearization are known to match the order of the log. */
   readonly followsLog?: boolean;
 }
 
 const PROBE_WIDTH = 100;
-/** The room for the scrollbar beside upright lanes. */
+/** The width to leave for the scrollbar when time runs downwards, in pixels. */
 const SCROLLBAR_WIDTH = 12;
 const LARGE_MIN_WIDTH = 640;
 const LARGE_SCALE = 1.3;
 
-/** A lane for each client and a bar for each call, with a marker at its linearization point. */
+/**
+ * Draws the history of client calls, with a lane for each client, a bar for each call, and a
+ * numbered marker at each call's linearization point.
+ */
 export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
   const { calls, lanes, highlighted, connected, onSelect, onHover } = props;
   const {

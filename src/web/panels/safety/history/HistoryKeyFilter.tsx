@@ -6,7 +6,10 @@ interface HistoryKeyFilterProps {
   onOpen(key: string | null): void;
 }
 
-/** Selects one key or all. Linearizability is checked per key. */
+/**
+ * The buttons that filter the call history to one key or show all keys. Linearizability is checked
+ * separately for each key.
+ */
 export function HistoryKeyFilter({ histories, open, onOpen }: HistoryKeyFilterProps) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a group of buttons, not a form fieldset

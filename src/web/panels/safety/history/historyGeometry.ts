@@ -6,11 +6,17 @@ import { getMonospaceWidth, getTextWidth } from '../../../diagrams/textWidth.ts'
 import type { CallBarLayout, HistorySpacing } from './historyLayout.ts';
 import { wrapLabel } from './wrapLabel.ts';
 
-/** Turns positions along the time axis into places in the drawing. Sizes are in pixels at scale 1. */
+/**
+ * Maps positions along the time axis to coordinates in the diagram of client calls. Sizes are in
+ * pixels at scale 1.
+ */
 export interface HistoryGeometry extends HistorySpacing {
-  /** The box of the clients' names, which stays while the calls scroll. */
+  /** The size of the area with the clients' names, which stays fixed while the calls scroll. */
   readonly names: Size;
-  /** Where the lanes begin and end, across the time axis. The ticks' times stand before them. */
+  /**
+   * `lanesStart` and `lanesEnd` are where the clients' lanes begin and end, measured across the
+   * time axis. The time labels come before `lanesStart`.
+   */
   readonly lanesStart: number;
   readonly lanesEnd: number;
   toPoint(along: number, across: number): Point;
@@ -18,7 +24,10 @@ export interface HistoryGeometry extends HistorySpacing {
   placeTick(position: number): Point;
   placeBar(bar: CallBarLayout): Box;
   placeLabel(bar: CallBarLayout): readonly LabelLine[];
-  /** Where a lane's line and its numbers lie, across the time axis. */
+  /**
+   * Returns the position of a client's lane line, measured across the time axis. `getMarkerLine`
+   * does the same for that lane's numbered markers.
+   */
   getLaneLine(lane: number): number;
   getMarkerLine(lane: number): number;
 }
@@ -30,16 +39,22 @@ interface LabelLine extends Point {
 
 export const FONT_SIZE = 12;
 export const BAR_THICKNESS = 22;
-/** From the top of a bar, and of a line of text, to the text's baseline. */
+/**
+ * The distance from the top of a call's bar to the baseline of its label, in pixels.
+ * `TEXT_BASELINE` is that distance for a plain line of text.
+ */
 const BAR_BASELINE = 15;
 export const TEXT_BASELINE = 11;
 const TEXT_HEIGHT = 16;
 const PADDING = 8;
 const AXIS_GAP = 6;
-/** The room beside the last column for the outline of a call that cannot be placed. */
+/**
+ * The width to leave after the last column, in pixels, for the outline around a call that cannot be
+ * linearized.
+ */
 const BAR_OUTLINE = 4;
 
-/** The width of the marker with a call's number. */
+/** Returns the width of the marker that shows a call's number in the linearization, in pixels. */
 export const getMarkerWidth = (number: number): number =>
   Math.max(17, getTextWidth(String(number)) * FONT_SIZE + 9);
 
@@ -47,7 +62,9 @@ const getLabelWidth = ({ label }: CallView): number => getMonospaceWidth(label) 
 
 const ROWS = { height: 42, lowHeight: 34, maxTallCount: 4, minNameWidth: 30, markerOffset: 25 };
 
-/** Time runs to the right, and each client has a row. */
+/**
+ * Creates the geometry of a call history in which time runs to the right and each client has a row.
+ */
 export function createRowGeometry(names: readonly string[]): HistoryGeometry {
   const laneHeight = names.length > ROWS.maxTallCount ? ROWS.lowHeight : ROWS.height;
   const getTop = (lane: number): number => TEXT_HEIGHT + lane * laneHeight;
@@ -78,11 +95,17 @@ export function createRowGeometry(names: readonly string[]): HistoryGeometry {
   };
 }
 
-/** `marker` is the room for the half of a number that lies left of its bar. */
+/**
+ * The sizes for a call history in which each client has a column. `marker` is the width of the half
+ * of a numbered marker that sticks out to the left of its bar.
+ */
 const COLUMNS = {
   marker: 9,
   labelEnd: 2,
-  /** Up to this many columns shrink to fit. More of them scroll sideways. */
+  /**
+   * The maximum number of client columns that shrink to fit the available width. With more, the
+   * diagram scrolls sideways.
+   */
   maxFitted: 5,
   minCharacters: { fitted: 3, scrolled: 7 },
   maxSpare: 160,
@@ -93,8 +116,8 @@ const COLUMNS = {
 const CHARACTER_WIDTH = getMonospaceWidth('0') * FONT_SIZE;
 
 /**
- * Divides a width among columns. Those that need less than an equal share leave the rest to the
- * others, and spare room goes to all.
+ * Divides a width among columns, given the width that each needs. Columns that need less than an
+ * equal share leave the rest to the others. Any surplus is spread over all of them.
  */
 function shareWidth(width: number, needs: readonly number[]): readonly number[] {
   const spare = (width - sum(needs)) / needs.length;
@@ -110,9 +133,10 @@ function shareWidth(width: number, needs: readonly number[]): readonly number[] 
 }
 
 /**
- * Time runs downwards, and each client has a column. The columns share `width`, and labels wrap to
- * fit them. They exceed it only if there are so many that their labels could not be read.
- * @param latestTime the longest text on the time axis
+ * Creates the geometry of a call history in which time runs downwards and each client has a column.
+ * The columns share `width`, and labels wrap to fit. The columns exceed `width` only if there are
+ * so many that their labels would be unreadable.
+ * @param latestTime the longest label on the time axis
  */
 export function createColumnGeometry(
   calls: readonly CallView[],
@@ -165,7 +189,7 @@ export function createColumnGeometry(
       height: to - from,
     }),
     placeLabel({ view, lane, from, to, point }) {
-      // The label stands beside its number, because a long bar may be only partly in view.
+      // The label goes beside its number, because a long bar may be only partly in view.
       const half = getBarLength(view) / 2;
       const middle = Math.max(from + half, Math.min(point ?? from, to - half));
       const firstLine = middle - half + barLength / 2 + FONT_SIZE / 3;

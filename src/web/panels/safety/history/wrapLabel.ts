@@ -1,6 +1,9 @@
 import { shortenText } from '#lib/shortenText';
 
-/** A label's key, operator and value, and the words of a get. A space belongs to the part after it. */
+/**
+ * Splits a call's label into the parts between which it may wrap: its key, operator and value, or
+ * the words of a get. A space belongs to the part after it.
+ */
 const PARTS = /\s*(?:\+?=|(?:(?!\+?=)\S)+)/g;
 const MAX_LINES = 4;
 

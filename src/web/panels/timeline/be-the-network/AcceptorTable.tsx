@@ -12,20 +12,33 @@ import { useProtocolTerms } from '../../../hooks/useVocabulary.ts';
 import '../../../design-system/badges.css';
 import './acceptorTable.css';
 
-/** In em. Lanes that are closer together leave no line for the decision under each row. */
+/**
+ * The minimum distance between the timeline's lanes, in em, at which each table row has space for a
+ * second line with the decision.
+ */
 const MIN_GAP_FOR_TWO_LINES = 3.3;
-/** In em. Above a higher first lane, the title would touch the headings. */
+/**
+ * The minimum y position of the timeline's first lane, in em, at which the table shows its title.
+ * With less space, the title would touch the column headings.
+ */
 const MIN_TOP_FOR_TITLE = 4.4;
 
 interface AcceptorTableProps {
-  /** Where the timeline has its lanes, if they run into the table. */
+  /**
+   * The row positions shared with the timeline, if the table is beside it. Each server's row then
+   * lines up with its lane in the timeline.
+   */
   readonly rows?: SharedRows | undefined;
 }
 
-/** What each server has promised, accepted and decided. It takes the log's place in *Be the network*. */
+/**
+ * A table of what each server has promised, accepted and decided. It replaces the log in *Be the
+ * network*, the mode in which the user delivers every message by hand.
+ */
 export function AcceptorTable({ rows }: AcceptorTableProps): ReactElement {
   const terms = useProtocolTerms();
-  // A cell changes as the message that changes it arrives.
+  // Use the animation's snapshot, so that a cell changes only when the message that changes it
+  // arrives.
   const { snapshot } = useTransitionFrame();
   const record = useSessionPart('record');
   const before = useSession(({ eventIndex }) => record.snapshotAt(eventIndex - 1));
@@ -81,7 +94,7 @@ function chooseForm(rows: SharedRows | undefined): 'wide' | 'two-lines' | 'one-l
 interface AcceptorRowProps {
   readonly server: Address;
   readonly now: Snapshot;
-  /** What the latest click has changed since then is outlined. */
+  /** The snapshot before the latest event. Cells that have changed since then are outlined. */
   readonly before: Snapshot;
 }
 

@@ -11,7 +11,10 @@ import './networkPicture.css';
 
 interface NetworkPictureProps {
   readonly isStacked: boolean;
-  /** Follows the timeline in its grid. */
+  /**
+   * An element to render after the timeline in the same CSS grid, when the table is stacked below
+   * the timeline.
+   */
   readonly children?: ReactNode;
 }
 

@@ -18,7 +18,11 @@ import { usePhraseFormatter } from '../../../hooks/useVocabulary.ts';
 import { listWaitingBoxes, listWaitingFolds, type WaitingFold } from './waitingTargets.ts';
 import './waitingMessages.css';
 
-/** The buttons that lie on the waiting boxes of *Ballots*, and on the folds that hide some. */
+/**
+ * The buttons with which the user delivers or drops waiting messages in *Be the network*. They are
+ * overlaid on the messages' boxes in the *Ballots* view, and on collapsed columns that hide such
+ * boxes.
+ */
 export function WaitingMessages({ drawing }: { readonly drawing: TimelineDrawing }): ReactElement {
   const { layout, fontSize, nameWidth } = drawing;
   const session = usePageSession();
@@ -30,7 +34,8 @@ export function WaitingMessages({ drawing }: { readonly drawing: TimelineDrawing
   const container = useRef<HTMLDivElement>(null);
   const wasKeyPressed = useRef(false);
 
-  // A box whose last message has arrived is no button any more, and the keyboard would lose its place.
+  // Once a box's last message is delivered, its button disappears, and the keyboard focus would be
+  // lost.
   useLayoutEffect(() => {
     const root = container.current;
     const hasLostFocus = wasKeyPressed.current && document.activeElement === document.body;
@@ -40,7 +45,10 @@ export function WaitingMessages({ drawing }: { readonly drawing: TimelineDrawing
     (latest ?? root.parentElement?.querySelector('svg'))?.focus();
   });
 
-  /** Tells each drawn box whether its button is pointed at or focused, which CSS cannot do across the two layers. */
+  /**
+   * Sets `data-attended` on each message box in the SVG whose overlaid button is hovered or
+   * focused. CSS cannot do this, because the box and its button are in different layers.
+   */
   function markAttendedBoxes(): void {
     const root = container.current;
     for (const box of root?.querySelectorAll<HTMLElement>('.waiting-box') ?? [])
@@ -52,7 +60,7 @@ export function WaitingMessages({ drawing }: { readonly drawing: TimelineDrawing
 
   function act(type: 'deliver' | 'drop', id: number, { detail, currentTarget }: MouseEvent): void {
     wasKeyPressed.current = detail === 0;
-    // After a mouse's click, Space and a clicker should still play the run.
+    // After a mouse click, Space and a presentation remote should still play the run.
     if (detail > 0) (currentTarget as HTMLElement).blur();
     handleMessage(session, type, id);
   }

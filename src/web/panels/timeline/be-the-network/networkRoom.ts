@@ -1,7 +1,11 @@
 import type { LogMeasures } from '../../../diagrams/log/sizes.ts';
 import { SANDBOX_ROOM, type TimelineRoom } from '../../../diagrams/rowScale.ts';
 
-/** The table has a fixed fifth. Nothing but the columns' headings stands above the lanes, so they get the rest of the height. */
+/**
+ * The space settings of the timeline in *Be the network*. The acceptors' table takes a fixed fifth
+ * of the width. Only the columns' headings are above the lanes, so the lanes get the rest of the
+ * height.
+ */
 export const NETWORK_ROOM: TimelineRoom = {
   ...SANDBOX_ROOM,
   headers: [
@@ -14,7 +18,10 @@ export const NETWORK_ROOM: TimelineRoom = {
   minWidthForPanels: Number.POSITIVE_INFINITY,
 };
 
-/** In em. The head and the footer leave room for the texts of the columns beside the table. */
+/**
+ * The space that the acceptors' table requests beside the timeline, in em. Its header and footer
+ * heights leave space for the text above and below the timeline's columns.
+ */
 export const TABLE_MEASURES: LogMeasures = {
   minWidth: 0,
   width: 0,

@@ -6,31 +6,43 @@ import type { TimelineLayout } from '../../../diagrams/timeline/layout/layout.ts
 import { getText } from '../../../diagrams/timeline/types/marks.ts';
 
 export interface WaitingBox {
-  /** A request's box keeps it when it offers the reply, and so keeps the focus. */
+  /**
+   * The box's React key. It stays the same when the box switches from a request to its reply, so
+   * that the button keeps the focus.
+   */
   readonly key: string;
   readonly id: number;
-  /** The message by which the timeline knows the box, which is the request also while its reply waits. */
+  /**
+   * The id of the message by which the timeline identifies this box. It is the request's id, even
+   * while the reply is the message that is waiting.
+   */
   readonly markId: number | undefined;
   readonly box: Box;
-  /** The words with which the box offers the click. */
+  /** The text in the box that says what a click does. */
   readonly offer: string;
 }
 
 export interface WaitingFold {
   readonly key: number;
   readonly ids: readonly number[];
-  /** What the fold hides, as in "2 earlier ballots". */
+  /** A description of the collapsed columns, such as "2 earlier ballots". */
   readonly title: string;
   readonly box: Box;
   readonly isUpright: boolean;
   readonly hasRoomForTitle: boolean;
-  /** The panning that brings its columns into view. */
+  /** The pan offset that brings the collapsed columns into view. */
   readonly pannedBy: number;
 }
 
-/** In em. A fold that hides a choice has a star at its foot, which the button leaves free. */
+/**
+ * The height, in em, of the ★ at the bottom of collapsed columns in which a value was chosen. Their
+ * button leaves this space uncovered.
+ */
 const STAR_ROOM = 2.4;
-/** In em. In a narrower fold, the words read upwards. */
+/**
+ * The minimum width, in em, at which the button on collapsed columns has horizontal text. In a
+ * narrower button, the text is rotated to read upwards.
+ */
 const MIN_WIDTH_FOR_WORDS = 4.5;
 
 export function listWaitingBoxes({ columns }: TimelineLayout): readonly WaitingBox[] {
