@@ -21,7 +21,7 @@ interface KeptFields extends RequestFields {
 }
 
 interface RequestForm extends RequestFields {
-  /** Why the request could not be sent. */
+  /** The error message that says why the request could not be sent, or null if there is none. */
   readonly error: string | null;
   change(fields: Partial<RequestFields>): void;
   /** Sends the typed request from each of these clients. Each client writes a different value. */

@@ -13,7 +13,7 @@ import {
 } from '../../services/commands/libraryForm.ts';
 
 interface CallForm extends CallArguments {
-  /** Why the latest call was refused. */
+  /** The error message that says why the latest call was refused, or null if it succeeded. */
   readonly error: string | null;
   pick(server: Address): void;
   change(fields: Partial<TypedFields>): void;

@@ -5,7 +5,7 @@ import { type TimelineView, WHOLE_RUN_SCALE, ZOOM_EXTENT } from './useTimelineVi
 
 /** The approximate width that one message takes in the timeline at zoom 1, in pixels. */
 export const PIXELS_PER_MESSAGE = 48;
-/** One notch of a mouse wheel zooms by at most this power of two. */
+/** The maximum zoom change for one notch of a mouse wheel, as an exponent of 2. */
 const MAX_WHEEL_STEP = 0.5;
 
 /**

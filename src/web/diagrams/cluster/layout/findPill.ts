@@ -112,8 +112,8 @@ function listForms({ lines, state, isFaint }: MessageModel): readonly PillForm[]
 }
 
 /**
- * Places a delivered message's label as plain text above its arrow. Null if the message is not
- * delivered, its arrow is not horizontal, or there is no room.
+ * Places a delivered message's label as plain text above its arrow. Returns null if the message is
+ * not delivered, its arrow is not horizontal, or the text does not fit.
  */
 export function findPlainLabel({ message, path }: Arrow, drawing: Drawing): Pill | null {
   const isStraightAndLevel = path.every((point) => isLevel(point, path[0] as Point));

@@ -22,7 +22,7 @@ export interface Place {
  */
 export interface PlacedChip extends Place, Span {
   readonly kind: Stretch['kind'] | 'waiting' | 'no-op';
-  /** The colour of the slot's value, if the chip shows one. */
+  /** The colour index of the slot's value, if the slot's marker is coloured by its value. */
   readonly look?: number | 'none' | undefined;
 }
 
