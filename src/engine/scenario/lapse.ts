@@ -24,7 +24,10 @@ export interface Lapse {
   /** The number of the blamed event, or 0 if the blame falls on a server's startup. */
   readonly step: number;
   readonly server: Address;
-  /** The bugs that caused the harm in this event. Empty if the event lost a disk instead. */
+  /**
+   * The bugs that caused the wrong outcome in this event. The list is empty if the cause is that
+   * the event lost a disk.
+   */
   readonly bugs: readonly string[];
   /**
    * Other bugs that are involved. The harm needed them too or, if `isEachEnough` is true, each of

@@ -37,6 +37,6 @@ export function findTerms(text: string, ignoresCase = false): TermMatch[] {
   });
 }
 
-/** The distinct terms of a text, in alphabetical order. */
+/** Returns the distinct glossary terms that occur in a text, in alphabetical order. */
 export const listTerms = (text: string): string[] =>
   [...new Set(findTerms(text).map(({ entry }) => entry.term))].sort();

@@ -8,7 +8,10 @@ import { type ClusterReaction, createNodeSimulator, type NodeSimulator } from '.
  * protocol.
  */
 export interface BugEffectTracker extends NodeSimulator {
-  /** True if bugs are enabled and every reaction so far matched the correct protocol. */
+  /**
+   * Whether bugs are enabled, but every step so far has had the same result as in the correct
+   * protocol.
+   */
   readonly bugsHadNoEffect: boolean;
 }
 

@@ -5,10 +5,10 @@ import { createRun, type Snapshot } from '../run.ts';
 import type { ExploreRequest, SearchResult } from './types.ts';
 
 /**
- * Finds the clock fault behind a counterexample, if there is one. The search fires timers in any
- * order, but a lease assumes that its holder's timer runs out before an acceptor's. The run is
- * replayed without bugs: if two replicas still end up holding the lease, an acceptor's grant to one
- * of them expired too early.
+ * Returns the acceptor and lease holder involved if a counterexample depends on a faulty clock. The
+ * search fires timers in any order, but a lease assumes that its holder's timer runs out before an
+ * acceptor's. The run is replayed without bugs: if two replicas still end up holding the lease, an
+ * acceptor's grant to one of them expired too early.
  */
 export function findEarlyExpiry(
   { scenario, snapshot }: ExploreRequest,

@@ -20,9 +20,9 @@ export interface ExplorerNodeState extends SimNode<unknown> {
 }
 
 /**
- * Steps one node at a time, in a minimal world with just the message it receives. The normal kernel
- * does the stepping, so node behaviour has a single definition, and the explorer caches the
- * results.
+ * Steps one node at a time for the model checker, in a minimal world with just the message that the
+ * node receives. It uses the normal simulator kernel, so node behaviour has a single definition.
+ * The model checker caches the results.
  */
 export interface NodeSimulator {
   /** Returns the states of all nodes: the servers in order, then the clerks. */

@@ -34,7 +34,10 @@ export interface FinishedSearch {
   readonly ending: 'exhausted' | 'cutOff' | 'harm';
 }
 
-/** The answer to "Is it still safe?". */
+/**
+ * The result of the *Is it still safe?* check, which searches for violations under the user's
+ * settings and bugs.
+ */
 export interface SafetyAnswer {
   /**
    * The kind of damage that the counterexample shows. Without a counterexample, it is the kind that

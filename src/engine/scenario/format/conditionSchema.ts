@@ -173,8 +173,8 @@ const appended = v.pipe(
 );
 
 /**
- * Conditions that need a counter, a clock or the earlier steps, and so cannot be evaluated on one
- * state.
+ * The kinds of condition that cannot be evaluated on a single state, because they need a counter, a
+ * clock or the earlier steps.
  */
 export const PATH_DEPENDENT_KEYS = ['sent', 'waited', 'safe', 'violated'] as const;
 

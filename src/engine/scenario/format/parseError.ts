@@ -69,7 +69,10 @@ function toParseError(issue: v.BaseIssue<unknown>, pointer: string): ParseError 
   return inner ? toParseError(inner, place) : new ParseError(place, formatIssue(issue));
 }
 
-/** If the input is clearly meant as one option of a union, returns what is wrong inside it. */
+/**
+ * Takes a validation error for a union schema. If the input is clearly meant as one particular
+ * option of the union, returns the error inside that option.
+ */
 function findIntendedOption({ issues }: v.BaseIssue<unknown>): v.BaseIssue<unknown> | undefined {
   const objects = issues?.filter(({ path }) => path) ?? [];
   const intended =

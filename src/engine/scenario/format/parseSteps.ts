@@ -12,7 +12,10 @@ import type { ClusterSettings, ScriptVerb, Step } from './types.ts';
 import type { UnrolledStep } from './unroll.ts';
 import type { ValueResolver } from './valueResolver.ts';
 
-/** Validates the expanded script and converts each step to its tagged form. */
+/**
+ * Validates the steps of a script whose `repeat` steps have been expanded, and converts each to a
+ * `{ verb, arg }` object.
+ */
 export function parseSteps(
   steps: readonly UnrolledStep[],
   cluster: ClusterSettings,

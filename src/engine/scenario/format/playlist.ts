@@ -232,7 +232,10 @@ function readAt(raw: unknown, pointer: string): Scenario {
   }
 }
 
-/** Writes one entry per line, and each inline scenario once, however many slides it has. */
+/**
+ * Serializes a playlist with one entry per line. An inline scenario is written only once, however
+ * many of its slides are used.
+ */
 export function encodePlaylist({ title, beats: entries }: Playlist): string {
   const scenarios: Scenario[] = [];
   const beats = entries.map((entry) => {

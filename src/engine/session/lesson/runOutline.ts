@@ -29,7 +29,7 @@ export interface RunOutline {
    */
   readonly windowReach: number;
   readonly membershipReach: number;
-  /** Every state that a server's key/value store has at the end of a step. */
+  /** Every state that any server's key/value store has at the end of a script step. */
   readonly stores: readonly KvState[];
   /**
    * Whether, at the end of any script step, the next slot that some server has to apply is a hole.

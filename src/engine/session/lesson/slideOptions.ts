@@ -81,7 +81,7 @@ export interface SlideOptions {
    */
   readonly showsRounds: boolean;
   readonly showsRequestIds: boolean;
-  /** The slots whose chosen value is marked. */
+  /** The slots in which the diagrams mark the chosen value. */
   readonly chosenSlots: 'all' | readonly number[];
   /** Whether the votes diagram marks the votes that the latest ballot's promises report. */
   readonly showsReports: boolean;

@@ -88,7 +88,10 @@ export interface RenderScheduler {
   /** Brings every component up to date, for code that is about to read the page. */
   catchUp(): void;
   createThrottledSession(pace: RenderPace): ThrottledSession;
-  /** Marks the next step as one of a rapid series. */
+  /**
+   * Declares that the next step is one of a rapid series, as when a key is held down, so that
+   * rendering is throttled.
+   */
   markRapidStep(): void;
   /** Marks the next step as part of a drag, which the diagrams follow in the next frame. */
   markDragStep(): void;

@@ -27,8 +27,8 @@ export interface ComparedVariant extends ComparedVariantInfo {
 }
 
 /**
- * The variants compared in the CS 505 lecture slides: contention, a stable leader, random backoff,
- * and no remedy at all.
+ * The protocol variants that the CS 505 lecture slides compare as responses to competing proposers:
+ * plain contention, a stable leader, random backoff, and no remedy at all.
  */
 export const COMPARED_VARIANTS: readonly ComparedVariant[] = PROTOCOL_NAMES.flatMap((protocol) =>
   getInspector(protocol).comparedVariants.map((variant) => ({ ...variant, protocol })),

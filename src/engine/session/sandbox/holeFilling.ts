@@ -116,7 +116,10 @@ function timeOutUntil(
   return null;
 }
 
-/** Performs the actions and plays until the cluster is idle. */
+/**
+ * Performs the actions that make a server propose a no-op in a hole, and then plays until the
+ * cluster is idle.
+ */
 export function fillHole(session: Session, { actions }: HoleFill): void {
   // The clicked cell would otherwise keep the cluster on its slot for good.
   session.select(null);

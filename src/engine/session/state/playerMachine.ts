@@ -1,6 +1,6 @@
 import { createMachine, type EventFrom } from 'xstate';
 
-/** How a screen wants its run to be played. */
+/** The rules by which a screen, such as the sandbox or a presentation, plays its run. */
 export interface PlaybackPolicy {
   /** Whether playback starts by itself after the user's action, or waits for *Next*. */
   readonly afterAction: 'plays' | 'waits';
@@ -26,7 +26,7 @@ type Event =
   | { type: 'LOAD' }
   /** The cursor is moved, as by Step, Next or the slider. */
   | { type: 'MOVE' }
-  /** A move has turned out to need more than one frame. */
+  /** A cursor move has turned out to need more than one frame of simulation. */
   | { type: 'MOVE_IS_LONG' }
   /** A replay or a long move is complete. */
   | { type: 'ARRIVE' }
@@ -36,7 +36,10 @@ type Event =
   | { type: 'REST' }
   /** The user has clicked on a diagram, and expects to see the result. */
   | { type: 'EXPECT_ACTION' }
-  /** The user has pressed Play, which starts autoplay even on a screen where an action does not. */
+  /**
+   * The user has pressed *Play*. This starts automatic playback even on a screen where a user's
+   * action does not start it.
+   */
   | { type: 'PLAY_STOPS' }
   /** The user gives up on whatever is running. Unlike PAUSE, this also ends a replay. */
   | { type: 'CANCEL' }

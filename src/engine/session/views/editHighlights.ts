@@ -62,7 +62,10 @@ export function removeStaleHighlights(
 export const hasQuorumHighlight = (point: readonly ScriptHighlightTarget[] = []): boolean =>
   point.some((one) => 'quorum' in one);
 
-/** Switches between outlining the highlighted servers as a quorum and individually. */
+/**
+ * Toggles whether a slide's highlighted servers are outlined together as a quorum or highlighted
+ * individually.
+ */
 export function toggleQuorumHighlight(
   point: readonly ScriptHighlightTarget[] = [],
 ): readonly ScriptHighlightTarget[] {

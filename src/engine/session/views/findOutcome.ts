@@ -132,7 +132,10 @@ function endsStory(state: SessionState, isAtAnswer: boolean): boolean {
   return sequel === 'nothing' || (isAtAnswer && sequel === 'ending');
 }
 
-/** Whether a server in a long catch-up has a slot to apply, or will soon learn another. */
+/**
+ * Whether a server that is catching up on many missed slots is still making progress: it has a slot
+ * to apply, or will soon learn another.
+ */
 function isAdvancingCatchUp(state: SessionState): boolean {
   const { eventIndex, snapshot, records } = state;
   const long = listCatchUps(state).filter(({ missed }) => isLongCatchUp(missed.length));

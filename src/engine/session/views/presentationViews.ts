@@ -31,7 +31,10 @@ export function getPresentationMessageName(
   return `${name}, ${formatAddress(from)} to ${formatAddress(to)}${place ? `, ${place}` : ''}`;
 }
 
-/** Describes an event without the labs' notation, and without naming a run's only instance. */
+/**
+ * Describes an event for a slide. It replaces the labs' message names, such as P1A, with plain
+ * words, and omits the instance number if the run has only one instance.
+ */
 export function narrateForPresentation(
   headline: Headline,
   snapshot: Snapshot,

@@ -15,7 +15,7 @@ import { clusterEventCodec } from './eventCodec.ts';
 export type LinkScenarioSource =
   { readonly id: string; readonly digest: string } | { readonly scenario: Scenario };
 
-/** The contents of a link. `S` is the selection type. */
+/** The contents of a link to a run. `S` is the type of the user's selection. */
 export interface RunLink<S> {
   readonly source: LinkScenarioSource;
   /**

@@ -41,7 +41,7 @@ export interface Recording {
   readonly scenario: Scenario;
   /** The file's text. It decodes to `scenario` unless `refused` gives an error. */
   readonly text: string;
-  /** How far the recording got, and why if it ended early. */
+  /** How many events were recorded and, if the recording ended early, the reason. */
   readonly ending: ReplayEnd;
   readonly refused: { readonly pointer: string; readonly reason: string } | null;
 }

@@ -25,7 +25,9 @@ export type RecordedCaption = Omit<StepArgs['say'], 'expect'> & RecordedPosition
 export type RecordedQuestion = StepArgs['ask'] & RecordedPosition;
 export type RecordedText = RecordedCaption | RecordedQuestion;
 
-/** A text step and its sort key among those at the same snapshot. */
+/**
+ * A caption, question or note, with the key that orders it among the others at the same snapshot.
+ */
 interface OrderedStep {
   readonly order: number;
   readonly step: Step;
@@ -155,8 +157,8 @@ function waitEndsAfterEvent({ before, event }: ReplayedEvent, now: Micros, step?
 }
 
 /**
- * The text steps between two script positions. Their expectations are removed, since they need not
- * hold in this run.
+ * Returns the scenario's captions, questions and notes between two script positions. Their `expect`
+ * conditions are removed, because those need not hold in the recorded run.
  */
 function captionsBetween(
   { script }: Scenario,

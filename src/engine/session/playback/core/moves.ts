@@ -87,8 +87,8 @@ interface PlayTarget {
    */
   searchOn?(): boolean;
   /**
-   * Called before the result is shown. `reason` says why the target could not be reached, or is
-   * null.
+   * Called when the move ends, before its result is shown. `reason` says why the target could not
+   * be reached, or is null if it was.
    */
   arrived(reason: string | null): void;
   /** The slide or question to show on arrival. */
