@@ -11,7 +11,10 @@ import type { StartTimer } from './workerExplorer.ts';
 
 /** Adapters for browser APIs, which the state modules do not use directly. */
 
-/** A hidden window gets no animation frames, so a timer keeps ongoing work going. */
+/**
+ * Schedules callbacks on the browser's animation frames. A hidden window gets no frames, so it
+ * falls back to a timer to keep work going.
+ */
 export const browserFrameScheduler: FrameScheduler = {
   request(callback) {
     if (document.hidden) setTimeout(() => callback(performance.now()), 50);
@@ -39,11 +42,14 @@ export const startBrowserTimer: StartTimer = (ms, callback) => {
 export const yieldToBrowser = (ms = 0): Promise<void> =>
   new Promise((wake) => setTimeout(wake, ms));
 
-/** An id that is unique in this browser. */
+/** Returns a random id, which is long enough to be unique among those stored in this browser. */
 export const randomId = (): string =>
   [...crypto.getRandomValues(new Uint32Array(2))].map((part) => part.toString(36)).join('');
 
-/** Only Chromium reports heap usage. */
+/**
+ * Whether more than 70% of the JavaScript heap limit is in use. It returns undefined in browsers
+ * other than Chromium, which do not report heap usage.
+ */
 export const isBrowserMemoryTight: MemoryCheck = () => {
   const { memory } = performance as {
     memory?: { usedJSHeapSize: number; jsHeapSizeLimit: number };
@@ -53,7 +59,10 @@ export const isBrowserMemoryTight: MemoryCheck = () => {
 
 const PREFERENCES_KEY = 'preferences';
 
-/** Storage may be missing, full or blocked. Then preferences are simply not saved. */
+/**
+ * Loads and saves the user's preferences in local storage. If storage is missing, full or blocked,
+ * they are simply not saved.
+ */
 export const browserPreferenceStorage: PreferenceStorage = {
   load: () => Object.fromEntries(readSavedPreferences().filter(isValidPreferenceEntry)),
   getInvalidNames: () =>
@@ -72,7 +81,10 @@ function readSavedPreferences(): readonly [string, unknown][] {
   }
 }
 
-/** Saves the view, and whether the statecharts are folded. */
+/**
+ * Loads and saves the page's layout in browser storage: which screen is shown, and whether the
+ * statecharts are collapsed.
+ */
 export const browserLayoutStorage: LayoutStorage = {
   load: () => parseSavedLayout(deviceStorage.read('regions')),
   save: (layout) => deviceStorage.write('regions', JSON.stringify(layout)),

@@ -8,7 +8,10 @@ import { useDefinitions } from './useDefinitions.ts';
 
 interface TextWithTermsProps {
   readonly text: string;
-  /** Passed on to `RichText`, as is `values`. Whether the text describes the current run. */
+  /**
+   * Whether the text describes the current run. This and `values` are passed on to `RichText`,
+   * which uses them to decide which words are shown as coloured value chips.
+   */
   readonly isAboutRun?: boolean;
   readonly values?: readonly string[];
 }

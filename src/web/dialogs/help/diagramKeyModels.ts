@@ -12,9 +12,10 @@ import type { Label, TimelineArrow, TimelineLane } from '../../diagrams/timeline
 import type { TimelineModel, TimelineStory } from '../../diagrams/timeline/types/timelineModel.ts';
 import type { VoteCell, VotesModel } from '../../diagrams/votes/types.ts';
 
-// One moment of basic Paxos in every picture. S3 crashed before it could apply instance 1, so
-// only instance 0 is forgotten. In instance 2, S1 and S2 have accepted a=z, which is therefore
-// chosen, but S2's vote is still in flight and no server knows it.
+// Hand-written models that show one moment of basic Paxos in every diagram, for the legend in Help.
+// S3 crashed before it could apply instance 1, so only instance 0 is forgotten. In instance 2, S1
+// and S2 have accepted a=z, which is therefore chosen, but S2's vote is still in flight and no
+// server knows it.
 
 type Terms = Pick<ProtocolLabels, 'promised' | 'accepted' | 'chosen' | 'applied'>;
 
@@ -159,7 +160,11 @@ const toColumnsTimeline = (unit: string, columns: readonly Column[]): TimelineMo
 
 type Mark = Omit<ColumnMark, 'lane'>;
 
-/** S1 proposes in every column, and S2 has the same mark. */
+/**
+ * Creates one column of the example diagrams in *Help*, in which S1 is always the proposer.
+ * @param running the marker shown for both S1 and S2
+ * @param crashed the marker shown for S3, which has crashed
+ */
 const createColumn = (
   key: string,
   heading: readonly Label[],

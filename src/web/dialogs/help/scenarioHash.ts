@@ -1,7 +1,10 @@
 import type { Scenario } from '#engine/scenario/format/index';
 import { runToVerdict } from '#engine/scenario/verdict';
 
-/** The hash of the event log without user actions, as printed by `npm run scenario`. */
+/**
+ * Plays the scenario without any user actions and returns the hash of its event log, as `npm run
+ * scenario` prints it.
+ */
 export function computeScenarioRunHash(scenario: Scenario): string {
   return runToVerdict(scenario).hash;
 }

@@ -4,7 +4,10 @@ export type Definitions = Readonly<Record<string, string>>;
 
 const loadDefinitions = () => import('#engine/scenario/course/definitions');
 
-/** The glossary's definitions by term, once they are wanted and have arrived. */
+/**
+ * Returns the glossary's definitions by term. They are loaded lazily, so the result is undefined
+ * until `isWanted` is true and the download has finished.
+ */
 export function useDefinitions(
   isWanted: boolean,
   onFailure = (): void => {},

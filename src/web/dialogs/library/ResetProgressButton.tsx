@@ -2,7 +2,10 @@ import { type ReactElement, useRef, useSyncExternalStore } from 'react';
 import { erasedProgress } from '../../services/course/playlistProgress.ts';
 import { eraseProgress, undoErasingProgress } from './progressReset.ts';
 
-/** Erases the progress in the course and the puzzles, and from then on offers to undo that. */
+/**
+ * The *Reset progress* button, which erases the user's progress in the course and the puzzles.
+ * After a reset, it also shows an *Undo reset* button.
+ */
 export function ResetProgressButton(): ReactElement {
   const erased = useSyncExternalStore(erasedProgress.subscribe, erasedProgress.read, () => '');
   const reset = useRef<HTMLButtonElement>(null);

@@ -8,7 +8,10 @@ import { loadSearchCommands } from './useSearchCommands.ts';
 
 export const loadLibraryDialog = () => import('./LibraryDialog.tsx');
 
-/** Shows the library dialog when it is requested. No first screen needs it, so it is downloaded in the background. */
+/**
+ * Shows the *Search* dialog when it is requested. No screen needs the dialog at startup, so its
+ * code is downloaded in the background.
+ */
 export function ScenarioLibrary(): ReactNode {
   const layout = useSessionPart('layout');
   const from = useStore(layout, (present) => present.libraryMode);
@@ -17,7 +20,10 @@ export function ScenarioLibrary(): ReactNode {
   return from && <Search from={from} onClose={() => layout.setState({ libraryMode: null })} />;
 }
 
-/** What is typed before the dialog has arrived begins its query, and presses no shortcut. */
+/**
+ * Loads the *Search* dialog and renders it. Keys that the user types before its code has arrived
+ * become the start of the query, and do not trigger keyboard shortcuts.
+ */
 function Search(props: { readonly from: LibraryMode; onClose(): void }): ReactNode {
   const code = useDownload(loadLibraryDialog, props.onClose);
   const [typed, setTyped] = useState('');

@@ -1,16 +1,22 @@
 import type { LucideIcon } from 'lucide-react';
 
-/** A command or an experiment that Search offers beside the lessons. */
+/** A command or an experiment that the *Search* dialog offers alongside the lessons. */
 export interface FoundCommand {
   readonly label: string;
   readonly hint: string;
-  /** Other words that one might look for it by. */
+  /** Extra words, separated by spaces, that find this command in addition to its label. */
   readonly keywords: string;
-  /** The glossary terms that it is also found by. */
+  /** Glossary terms that also find this command. */
   readonly terms?: readonly string[];
-  /** It acts on one server, so a query that matches it only in part may have meant another. */
+  /**
+   * Set if the command acts on one particular server. It is then left out of partial matches,
+   * because the query may have meant a different server.
+   */
   readonly isForServer?: true;
-  /** It destroys something, so only a query with this word finds it. */
+  /**
+   * A word that the query must contain for this command to be offered. It keeps a destructive
+   * command, such as restarting with an empty disk, from being run by accident.
+   */
   readonly requiredWord?: string;
   readonly icon?: LucideIcon;
   perform(): void;

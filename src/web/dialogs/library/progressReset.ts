@@ -16,11 +16,11 @@ import {
 } from '../../services/puzzles/solvedPuzzles.ts';
 
 export function eraseProgress(): void {
-  // Undo brings back what all resets have erased.
+  // Restore any earlier reset first, so that *Undo reset* brings back what all resets have erased.
   undoErasingProgress();
   const lines = [readProgressText(), storedSolvedIds.read(), storedPlaylistToContinue.read()];
   if (!lines.some(Boolean)) return;
-  // Erasing comes first, since it makes room in a full storage.
+  // Erase before writing the backup, because that frees space if the storage is full.
   forgetSolvedPuzzles();
   resetProgress();
   erasedProgress.write(lines.join('\n'));

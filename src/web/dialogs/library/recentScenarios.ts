@@ -2,7 +2,9 @@ import { deviceStorage } from '../../services/storage.ts';
 
 const MAX_RECENT = 4;
 
-/** Most recent first. */
+/**
+ * Returns the ids of the scenarios that the user recently opened from *Search*, most recent first.
+ */
 export function getRecentScenarioIds(): readonly string[] {
   return (deviceStorage.read('recent') ?? '').split(' ').filter(Boolean).slice(0, MAX_RECENT);
 }

@@ -14,7 +14,10 @@ import type { FoundCommand } from './foundCommand.ts';
 
 const GLOSSARY_TERMS = GLOSSARY.map(({ term }) => term);
 
-/** The commands that lead to other screens: the reference page, Practice, Check your lab and the editor. */
+/**
+ * Returns the *Search* commands that lead to other screens: the reference page, *Practice*, *Check
+ * your lab* and the lesson editor.
+ */
 export function listScreenCommands(
   session: PageSession,
   query: SearchQuery,
@@ -25,7 +28,8 @@ export function listScreenCommands(
     {
       label: REFERENCE_TITLE,
       hint: 'The state and pseudo-code of every role, and the glossary',
-      // The code says what a server does with each message, for each way in which two ballots compare.
+      // The pseudo-code says what a server does when a ballot is higher, lower or equal, so those
+      // words find it too.
       keywords:
         'pseudocode pseudo-code summary cheat sheet cheatsheet reference rules print handler larger higher greater smaller lower equal',
       terms: GLOSSARY_TERMS,
@@ -67,12 +71,16 @@ export function listScreenCommands(
   ];
 }
 
-/** The protocol that the query names, or one that has a message which it names, or else the one on the screen. */
+/**
+ * Returns the protocol whose pseudo-code the reference page opens for a query. It is the protocol
+ * that the query names, or else one that sends a message that the query names, or else the one on
+ * screen.
+ */
 function chooseAlgorithm(
   { store, layout }: PageSession,
   query: SearchQuery,
 ): ReferencePosition['algorithm'] {
-  // A protocol's label has its name as the first term.
+  // The first glossary term in a protocol's label is the protocol's name.
   const named = PROTOCOLS.find(({ label }) =>
     query.terms.some((term) => term === findTerms(label)[0]?.entry),
   );

@@ -3,7 +3,10 @@ import { useSessionPart } from '../../hooks/useSession.ts';
 import type { CatalogueEntry } from '../../services/scenarios/loadScenario.ts';
 
 interface FullCatalogue {
-  /** Without summaries until they have arrived, so that Search also works without a connection. */
+  /**
+   * The list of all lessons and scenarios. Its entries lack their summaries until those have been
+   * downloaded, so that *Search* also works without a connection.
+   */
   readonly catalogue: readonly CatalogueEntry[];
   readonly status: 'loading' | 'loaded' | 'failed';
   retry(): void;

@@ -11,7 +11,11 @@ export type SearchCommands = Pick<
 
 const NO_COMMANDS: SearchCommands = { listCommands: () => [], listExperiments: () => [] };
 
-/** Undefined until they are wanted and have arrived. If they cannot be downloaded, Search still finds the scenarios. */
+/**
+ * Loads the functions that list the commands for *Search*. Returns undefined until they are
+ * available. If the download fails, they return empty lists, so that *Search* still finds the
+ * scenarios.
+ */
 export function useSearchCommands(isWanted: boolean): SearchCommands | undefined {
   const prefetched = useDownloaded(loadSearchCommands);
   const [loaded, setLoaded] = useState<SearchCommands>();

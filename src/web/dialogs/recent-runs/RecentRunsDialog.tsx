@@ -9,7 +9,10 @@ import './recentRuns.css';
 
 const ROWS_AT_ONCE = 100;
 
-/** Lists the runs and attempts in which the user has acted, from all tabs, and deletes them. */
+/**
+ * The *Recent runs* dialog. It lists the saved runs and exercise attempts in which the user has
+ * acted, from all tabs, and lets the user open or delete them.
+ */
 export function RecentRunsDialog({ onClose }: { onClose(): void }): ReactElement {
   const { sharing } = usePageSession();
   const [runs, setRuns] = useState(sharing.listRuns);
@@ -20,7 +23,10 @@ export function RecentRunsDialog({ onClose }: { onClose(): void }): ReactElement
 
   const [isRefreshed, setRefreshed] = useState(false);
 
-  /** Shows what is stored now, after Delete has met a row that was out of date. */
+  /**
+   * Reloads the list from storage and tells the user about it. It is called when a deletion finds
+   * that another tab has changed a run.
+   */
   function refresh(): void {
     setRuns(sharing.listRuns());
     setRefreshed(true);

@@ -5,11 +5,11 @@ import { QrCode } from './QrCode.tsx';
 
 interface LinkQrCodeProps {
   readonly link: string;
-  /** Shown only if there is a code. */
+  /** Content to show after the QR code. It is left out if the link is too long for a code. */
   readonly children: ReactNode;
 }
 
-/** A link's QR code, or the reason why it has none. */
+/** Shows a link as a QR code, or explains that the link is too long for one. */
 export function LinkQrCode({ link, children }: LinkQrCodeProps): ReactNode {
   const code = useMemo(() => encodeQrCode(link), [link]);
   if (!code)

@@ -1,6 +1,9 @@
 import type { QrCodeShape } from './encodeQrCode.ts';
 
-/** Always dark on white, whatever the theme, so that cameras can read it. */
+/**
+ * Draws a QR code as SVG. It is always dark on white, whatever the theme, so that cameras can read
+ * it.
+ */
 export function QrCode({ code: { size, path } }: { readonly code: QrCodeShape }) {
   return (
     <svg

@@ -17,7 +17,10 @@ import { useRunTitle } from './useRunTitle.ts';
 import { useShareLink } from './useShareLink.ts';
 import './share.css';
 
-/** A longer link gives a code that is too dense for the back rows. */
+/**
+ * The maximum length of a link whose QR code can still be scanned from the back of a lecture hall.
+ * A longer link gives a code that is too dense.
+ */
 const MAX_COARSE_CHARACTERS = 321;
 
 /** A full-screen QR code of the link to the current event, for a lecture hall to scan. */

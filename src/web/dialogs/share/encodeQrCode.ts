@@ -1,29 +1,39 @@
 import { encode } from 'uqr';
 
-/** One unit per module, including the quiet zone. */
+/**
+ * A QR code as an SVG path. One unit is one module (a square of the code), and `size` includes the
+ * blank border.
+ */
 export interface QrCodeShape {
   readonly size: number;
   readonly path: string;
-  /** Phones in the back row should not need to zoom. */
+  /**
+   * Whether the code's squares are large enough for a phone at the back of a lecture hall to scan
+   * it without zooming.
+   */
   readonly isCoarse: boolean;
 }
 
 /**
- * Estimates for a phone that needs three camera pixels per module. From the back row, six screen
- * sizes away, a full-screen code can have this many modules, or twice as many with 2× zoom.
+ * The largest width, in modules (squares), of a full-screen QR code that a phone can scan from the
+ * back row without zooming. `MAX_MODULES` is the limit with 2× zoom. Both are estimates for a
+ * distance of six screen sizes, and a phone that needs three camera pixels for each module.
  */
 const MAX_COARSE_MODULES = 61;
 const MAX_MODULES = 125;
 
-/** The capacity of the largest code allowed. */
+/**
+ * The length of the longest link that gets a QR code. It is the capacity of a code that is
+ * `MAX_MODULES` wide.
+ */
 export const MAX_QR_CHARACTERS = 1465;
 
 /** The blank border that a camera needs to find the code, in modules. */
 const QUIET_ZONE = 4;
 
 /**
- * The smallest code for `text`, with as much error correction as fits that size. Null if it would
- * be too dense.
+ * Encodes `text` as the smallest possible QR code, with as much error correction as fits that size.
+ * Returns null if the code would be too dense to scan.
  */
 export function encodeQrCode(text: string): QrCodeShape | null {
   if (text.length > MAX_QR_CHARACTERS) return null;

@@ -2,7 +2,10 @@ import { useStore } from 'zustand';
 import { usePageSession, useSession } from '../../hooks/useSession.ts';
 import { getDraftTitle } from '../../services/drafts/recordDraft.ts';
 
-/** The title under which the open run is shared: that of its draft, if it has one. */
+/**
+ * Returns the title under which the open run is shared. If the user has edited the run into a
+ * lesson draft, that is the draft's title.
+ */
 export function useRunTitle(): string {
   const page = usePageSession();
   const draft = useStore(page.draft);

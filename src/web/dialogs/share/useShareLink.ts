@@ -3,7 +3,10 @@ import { useStore } from 'zustand';
 import { usePageSession } from '../../hooks/useSession.ts';
 import { encodePlaceLink, type PlaceLink } from '../../services/url/placeLink.ts';
 
-/** Encodes a link to what is on the screen on mount, and again if the user chooses what it includes. */
+/**
+ * Returns an encoded link to what is on screen. It is computed on mount, and again when the user
+ * chooses whether to include speaker notes and solutions.
+ */
 export function useShareLink(maxLength?: number): PlaceLink {
   const page = usePageSession();
   const includesPrivateParts = useStore(page.sharing.includesPrivateParts);

@@ -7,7 +7,10 @@ import { formatAddress } from '#simulator/address';
 import { SELECT_COMMAND } from '../commands/clusterCommands.ts';
 import type { ClickAction, ClickActions } from './clickActions.ts';
 import { SANDBOX_CLICKS } from './clickActions.ts';
-/** With Details open, a click on the past selects it for the Inspector. */
+/**
+ * What clicks on the diagrams do while *Details* is open. A click on a past message or moment
+ * selects it for the Inspector instead of changing the run.
+ */
 export const DETAILS_CLICKS: ClickActions = {
   ...SANDBOX_CLICKS,
   atPastMessage: (_, { id }) => inspect('inspect it', { kind: 'message', id }),
@@ -25,7 +28,11 @@ const inspect = (label: string, target: SelectionTarget): ClickAction => ({
   perform: (session) => SELECT_COMMAND.perform(session, target),
 });
 
-/** A lane does not show polls and heartbeats, so a click cannot mean one of them. */
+/**
+ * Returns the index of the server's latest visible event at or before `eventIndex`, or null if
+ * there is none nearby. Polls and heartbeats are skipped, because the timeline does not draw them
+ * and so a click cannot mean one.
+ */
 function findLatestStep(
   records: CurrentBranchReader,
   server: Address,

@@ -12,7 +12,10 @@ const DROP_CLICKS: ClickActions = {
   atPastMessage: SANDBOX_CLICKS.atPastMessage,
 };
 
-/** A restart would be a second fault, so a click on a server that is down takes its crash back. */
+/**
+ * What clicks do in a puzzle that allows both dropping messages and crashing servers. A click on a
+ * crashed server undoes its crash, because a restart would count as a second fault.
+ */
 const DROP_AND_CRASH_CLICKS: ClickActions = {
   ...DROP_CLICKS,
   atServer(snapshot, server) {
@@ -20,16 +23,20 @@ const DROP_AND_CRASH_CLICKS: ClickActions = {
     return isDown ? takeBackCrash(server) : SANDBOX_CLICKS.atServer(snapshot, server);
   },
   atMoment(record, server, eventIndex) {
-    // The left half of a crash's mark lies before the crash.
+    // A click on the left half of a crash's marker maps to the event before the crash.
     const isAtOrAfterCrash = eventIndex >= (findEventBeforeCrash(record, server) ?? Infinity);
     if (isAtOrAfterCrash) return takeBackCrash(server);
-    // The script may have crashed or suspended the server, and reviving it is no move.
+    // The script may have crashed or suspended the server, and bringing it back is not an allowed
+    // move.
     const isUp = record.snapshotAt(eventIndex)?.world.nodes[server - 1]?.status === 'up';
     return isUp ? SANDBOX_CLICKS.atMoment(record, server, eventIndex) : null;
   },
 };
 
-/** The sandbox's clicks, as far as a puzzle allows them. A second click takes a fault back. */
+/**
+ * Returns what clicks on the diagrams do in a puzzle: those of the sandbox's actions that the
+ * puzzle allows. Clicking a fault again undoes it.
+ */
 export const getPuzzleClicks = ({ allow }: Challenge): ClickActions =>
   allow.includes('kill') ? DROP_AND_CRASH_CLICKS : DROP_CLICKS;
 
@@ -39,7 +46,10 @@ function findEventBeforeCrash(record: CurrentBranchReader, server: Address): num
     ?.eventIndex;
 }
 
-/** For each fault of the run, oldest first, what takes it back. Its label names the fault. */
+/**
+ * Returns an action that undoes each of the player's faults in a puzzle, oldest first. Each
+ * action's label names its fault, such as "Crash of S1".
+ */
 export function listTakeBacks(
   record: CurrentBranchReader,
   vocabulary: VocabularyName,

@@ -11,7 +11,10 @@ import { type DirectedLink, LINK_COMMANDS } from './linkCommands.ts';
 export interface ClusterMenuModel {
   readonly title: PhraseOrString;
   readonly actions: readonly Command<null>[];
-  /** For a server: the commands for both directions of each of its links. */
+  /**
+   * In a server's context menu, the commands that cut or heal each direction of each of its links.
+   * It is empty in other menus.
+   */
   readonly links: readonly Command<null>[];
 }
 

@@ -13,7 +13,10 @@ export interface Command<Target, State = Snapshot> {
   /** One line of help. */
   readonly hint: string;
   readonly keys?: KeyBinding;
-  /** For page commands: a keyboard-focused item that uses the same key gets it first. */
+  /**
+   * Set on a page-wide command whose key also has a meaning for the item with the keyboard focus.
+   * That item then gets the key first.
+   */
   readonly yieldsToFocus?: true;
   isEnabled(state: State, target: Target): boolean;
   perform(session: Session, target: Target): void;
@@ -43,8 +46,8 @@ export interface KeyPress {
 }
 
 /**
- * Formats a key press as "d", "?", "Space" or "Ctrl+Shift+z". Returns null with Alt, which is left
- * to the browser.
+ * Formats a key press as "d", "?", "Space" or "Ctrl+Shift+z". Returns null if Alt is held, because
+ * those combinations are left to the browser.
  */
 export function normalizeKeyPress({
   key,
@@ -62,13 +65,22 @@ export function normalizeKeyPress({
   return command + shift + name;
 }
 
-/** Letters, vowel signs and digits of other scripts. An Arabic key can type two letters. */
+/**
+ * Matches a key value that consists of letters, vowel signs or digits of a non-Latin script. It
+ * allows several characters, because one Arabic key can type two letters.
+ */
 const NON_LATIN = /^(?:(?![\p{ASCII}\p{Script=Latin}])[\p{L}\p{M}\p{Nd}])+$/u;
 
-/** Punctuation that the Hebrew and Greek layouts have on letter keys, and no Latin layout does. */
+/**
+ * The pairs of physical key and typed character with which the Hebrew and Greek layouts put
+ * punctuation on letter keys. No Latin layout has these pairs.
+ */
 const PUNCTUATION_ON_LETTERS: readonly string[] = ['KeyQ /', "KeyW '", 'KeyQ ;', 'KeyQ :'];
 
-/** On a non-Latin layout, a key counts as what it is on a US keyboard. The result is lower case. */
+/**
+ * Returns the name of a key for matching shortcuts, with letters in lower case. On a non-Latin
+ * layout, it returns the character that the same physical key has on a US keyboard.
+ */
 function toLatinKey(key: string, code = ''): string {
   if (key === '؟' || key === '？') return '?';
   if (NON_LATIN.test(key) || PUNCTUATION_ON_LETTERS.includes(`${code} ${key}`)) {
@@ -79,10 +91,16 @@ function toLatinKey(key: string, code = ''): string {
   return isCharacter(key) ? key.toLowerCase() : key;
 }
 
-/** Single-character shortcuts can be turned off, because speech input triggers them. */
+/**
+ * Whether a shortcut is a single character, with or without Shift. The user can turn these off,
+ * because speech input triggers them by accident.
+ */
 export const isCharacterKey = (key: string): boolean => isCharacter(key.replace('Shift+', ''));
 
-/** Shift plus a letter falls back to the plain letter. */
+/**
+ * Removes Shift from a shortcut that is Shift plus a letter, so that it can fall back to the plain
+ * letter's command. Other shortcuts are returned unchanged.
+ */
 export function withoutShift(key: string): string {
   const plain = key.replace('Shift+', '');
   return isCharacter(plain) && isLetter(plain) ? plain : key;
@@ -91,7 +109,7 @@ export function withoutShift(key: string): string {
 const isCharacter = (key: string) => key.length === 1 && key !== ' ';
 const isLetter = (key: string) => /^\p{L}$/u.test(key);
 
-/** The command of a list that is known to have it. */
+/** Returns the command with this id. The caller must know that the list contains it. */
 export const getCommand = <C extends { readonly id: string }>(
   commands: readonly C[],
   id: string,

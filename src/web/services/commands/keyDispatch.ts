@@ -13,7 +13,10 @@ import {
 import { NETWORK_COMMANDS } from './networkCommands.ts';
 import { PAGE_COMMANDS, type PageCommandContext } from './pageCommands.ts';
 
-/** Prefers an exact match, so "Shift+m" wins over "m". */
+/**
+ * Returns the commands that are bound to a key press. An exact match is preferred, so a binding for
+ * "Shift+m" wins over one for "m".
+ */
 function findCommandsForKey<C extends { readonly keys?: KeyBinding }>(
   { store }: Session,
   commands: readonly C[],
@@ -43,7 +46,10 @@ export function dispatchKey<T>(
   return command !== undefined;
 }
 
-/** The focused item handles a key before the page does. */
+/**
+ * Runs the shortcut for a key on the focused item of a diagram, such as a message or a server.
+ * Returns false if there is none, so that the page can handle the key instead.
+ */
 export function handleKeyOnTarget(
   session: Session,
   target: SelectionTarget | null,
@@ -82,8 +88,10 @@ export function handleGlobalKey(
 }
 
 /**
- * During a lesson or without Details, a clicker's Page Up and Page Down work wherever the focus is. Otherwise lists
- * and the log would handle them, and the slider would even move the opposite way.
+ * Handles Page Up and Page Down, which a presentation remote sends, wherever the focus is. It
+ * applies during a lesson, and in the sandbox without *Details*. Lists and the log would otherwise
+ * take these keys, and the slider would even move the opposite way. Returns whether the key was
+ * handled.
  */
 export function handleClickerKey(
   session: Session,

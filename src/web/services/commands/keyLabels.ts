@@ -2,7 +2,7 @@ import type { SteppingMode } from '#engine/scenario/runKinds';
 import type { Preferences } from '#engine/session/state/preferences';
 import { type Command, getCommandKeys, isCharacterKey } from './command.ts';
 
-/** The key that moves the focus to a notice's first button, on every screen. */
+/** The key that moves the focus to the first button of a notification, on every screen. */
 export const NOTICE_KEY = 'F8';
 
 export type LabelledCommand = Pick<Command<never>, 'label' | 'keys'>;
@@ -21,7 +21,10 @@ export function formatKey(key: string): string {
   return parts.map((part) => KEY_LABELS[part] ?? part[0]?.toUpperCase() + part.slice(1)).join('+');
 }
 
-/** The primary key comes first. Omits single-character keys if the user has turned them off. */
+/**
+ * Returns a command's keyboard shortcuts, the primary one first. Single-character keys are omitted
+ * if the user has turned them off.
+ */
 export function getActiveKeys(
   command: Pick<LabelledCommand, 'keys'>,
   stepping: SteppingMode,
@@ -32,7 +35,10 @@ export function getActiveKeys(
 
 const MAX_TOOLTIP_KEYS = 2;
 
-/** For example, "Undo the last action (U or Ctrl+Z)". */
+/**
+ * Returns a command's tooltip, which is its hint followed by its shortcuts, such as "Undo the last
+ * action (U or Ctrl+Z)".
+ */
 export function formatCommandTooltip(
   command: Pick<Command<never>, 'hint' | 'keys'>,
   stepping: SteppingMode,

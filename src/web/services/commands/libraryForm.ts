@@ -10,7 +10,10 @@ import { callDone, callStart, callStatus, suggestInstance, suggestValue } from '
 
 export type CallName = 'Start' | 'Status' | 'Done';
 
-/** What the user has typed since the latest Start. A field that is null shows a suggestion. */
+/**
+ * What the user has typed into the Paxos library form since the latest Start. A field is null if
+ * nothing was typed, and then shows a suggested value.
+ */
 export interface TypedFields {
   readonly seq: string | null;
   readonly value: string | null;
@@ -22,8 +25,9 @@ export interface CallArguments {
   readonly seq: string;
   readonly value: string;
   /**
-   * The seq for Status and Done. Until the user types a seq, it is that of the latest Start,
-   * because the suggested seq is an instance that nobody has decided yet.
+   * The instance number that Status and Done are called with. Until the user types a number, it is
+   * that of the latest Start rather than `seq`, because the suggested `seq` is an instance that
+   * nobody has decided yet.
    */
   readonly askedSeq: string;
 }
@@ -45,17 +49,21 @@ export function getCallArguments(state: SessionState, typed: TypedFields): CallA
   };
 }
 
-/** Chooses the server at which the library is called. */
+/** Sets the server at which the form's buttons call the Paxos library. */
 export function pickCaller({ store, setRequestOptions }: Session, caller: Address): void {
   setRequestOptions({ ...store.getState().requestOptions, caller });
 }
 
-/** Makes a call at the chosen server. Returns an error message, or null on success. */
+/**
+ * Calls Start, Status or Done at the server chosen in the Paxos library form. Returns an error
+ * message, or null on success.
+ */
 export function submitCall(session: Session, name: CallName, typed: TypedFields): string | null {
   const { visits, store, notices, playback } = session;
   // The arguments are those that the form shows, also while the user looks at the past.
   const { server, seq, value, askedSeq } = getCallArguments(store.getState(), typed);
-  // Status may ask about the past. Another call there would leave the later ones behind.
+  // Status may ask about the past. Start or Done would discard the later calls there, so return to
+  // the latest event first.
   if (name !== 'Status') visits.goBack();
   const { snapshot, eventIndex, length, requestOptions, isPlayedByHand } = store.getState();
   if (!isUp(snapshot.world, server)) return `${formatAddress(server)} is not running.`;
@@ -65,7 +73,8 @@ export function submitCall(session: Session, name: CallName, typed: TypedFields)
   const refusal =
     name === 'Done' ? callDone(session, server, askedSeq) : callStart(session, server, seq, value);
   if (refusal !== null) return refusal;
-  // The caption tells of the call. In the past, the notice also says what was left behind.
+  // The caption already reports the call. Keep the notification only for a call in the past, where
+  // it also lists the discarded actions.
   if (eventIndex === length) notices.dismissToast();
   if (name === 'Done') return null;
   if (!requestOptions.autoplay) playback.pause();

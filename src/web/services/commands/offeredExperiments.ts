@@ -21,11 +21,17 @@ export interface OfferedExperiment {
   readonly id: OfferedExperimentId;
   readonly title: string;
   readonly summary: string;
-  /** Replaces the run, and shows the diagram that it is about. */
+  /**
+   * Replaces the current run with the experiment, and shows the diagram that the experiment is
+   * about.
+   */
   play(): void;
 }
 
-/** The experiments for a cluster's protocol and number of servers. */
+/**
+ * Returns the experiments (scripted demonstrations) that the sandbox offers for a cluster's
+ * protocol and number of servers.
+ */
 export function offerExperiments(
   session: PageSession,
   cluster: ClusterSettings,
@@ -48,7 +54,10 @@ export function offerExperiments(
   return [...scripted, beTheNetwork];
 }
 
-/** The experiment at the speed that the user has chosen. A lesson's own speed is no such choice. */
+/**
+ * Returns the experiment's scenario with the playback speed that the user has chosen. If the
+ * current speed is only a lesson's default, the experiment keeps its own speed.
+ */
 function withUsersSpeed({ store }: PageSession, experiment: Scenario): Scenario {
   const { scenario, snapshot, speed } = store.getState();
   const isOffered = getExperiments(snapshot.protocol).some(({ title }) => title === scenario.title);

@@ -12,7 +12,10 @@ import { useDraftDisplay } from '../../../slides/useDraftDisplay.ts';
 import { useSlideDisplay } from '../../../slides/useSlideDisplay.ts';
 
 export interface OffscreenSlideProps {
-  /** Everything that *Present* shows, or only the servers and messages. */
+  /**
+   * What to render: everything that *Present* shows, or only the cluster diagram with its servers
+   * and messages.
+   */
   readonly what: 'Presentation' | 'Cluster';
   readonly hasCaption: boolean;
   /**
@@ -22,12 +25,16 @@ export interface OffscreenSlideProps {
   onReady(sheet: Element): void;
 }
 
-/** Renders the current snapshot off screen as a sheet, for image export. */
+/**
+ * Renders the current moment of the run as a fixed-size slide off screen, so that it can be
+ * exported as an image.
+ */
 export function OffscreenSlide({ what, hasCaption, onReady }: OffscreenSlideProps): ReactElement {
   const host = useRef<HTMLDivElement>(null);
   const draft = useLessonDraft();
   const { lesson, slide, hasEdits } = draft;
-  // The draft knows only the slides that have been reached, and later ones also shape a diagram.
+  // Without edits, use the script's display: the draft knows only the slides reached so far, but
+  // later ones also affect a diagram.
   const edited = useDraftDisplay(draft).display;
   const scripted = useSlideDisplay();
   const display = hasEdits ? edited : scripted;

@@ -6,15 +6,18 @@ import './imageExport.css';
 const FORMATS: readonly ImageFormat[] = ['svg', 'png'];
 
 interface PictureSectionProps {
-  /** The picture's name, such as "Timeline". */
+  /**
+   * The name of the image to export, such as "Timeline". It is used in the buttons' accessible
+   * names.
+   */
   readonly what: string;
   readonly status: string;
-  /** The choices before the buttons. */
+  /** The controls for choosing what to export, which are shown before the format buttons. */
   readonly children: ReactNode;
   onSave(format: ImageFormat): void;
 }
 
-/** The row of Share that saves one picture, with a button for each format. */
+/** The section of the *Share* dialog that saves one image, with a button for each file format. */
 export function PictureSection(props: PictureSectionProps): ReactElement {
   const { what, status, children, onSave } = props;
   return (

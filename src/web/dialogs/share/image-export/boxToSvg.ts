@@ -15,8 +15,8 @@ interface BorderSide {
 }
 
 /**
- * Converts an element's CSS box, without its content: shadow rings, background, borders and
- * outline.
+ * Converts an element's CSS box to SVG: its unblurred shadows, background, borders and outline, but
+ * not its content.
  */
 export function boxToSvg(
   style: CSSStyleDeclaration,
@@ -33,8 +33,9 @@ export function boxToSvg(
 }
 
 /**
- * Only unblurred shadows (rings) are exported; the others are decoration. CSS lists the topmost
- * first.
+ * Converts the unblurred `box-shadow`s, which draw rings around an element, to SVG shapes. Other
+ * shadows are only decoration and are left out. The order is reversed, because CSS lists the
+ * topmost shadow first.
  */
 function getShadowRings(shadows: string, box: Box, radius: CornerRadii): SvgNode[] {
   return shadows

@@ -36,9 +36,10 @@ export async function capturePanel(
     const context: HtmlToSvgContext = { patterns, area, ascentOf: measure.ascentOf };
     return createFragment(area, htmlToSvg(element, context));
   };
-  // Whatever covers a line with the ground's colour would otherwise show as a patch.
+  // Elements that hide a line by painting the page's background colour over it would otherwise show
+  // as patches.
   panelElement.style.setProperty('--ground', 'var(--image-ground)');
-  // The image has no toast, so it keeps the text that has made room for one.
+  // The image has no notification, so show the text that the page hides to make space for one.
   panelElement.style.setProperty('--under-toast', 'visible');
   const body =
     panel === 'Timeline' ? captureTimeline(panelElement, part) : captureLog(panelElement, part);
@@ -54,10 +55,16 @@ export async function capturePanel(
   );
 }
 
-/** A slide's buttons are content, such as a question's options or the cluster's servers. */
+/**
+ * A selector for the controls that are left out of a slide's image. It does not match all buttons,
+ * because some are part of the slide, such as a question's options or the cluster's servers.
+ */
 const SLIDE_CONTROLS = 'dialog, .presentation-controls, .click-action';
 
-/** Captures a slide or a sheet, without title or caption. */
+/**
+ * Captures a slide, on or off screen, as an SVG image. Unlike `capturePanel`, it draws no title or
+ * caption around the content.
+ */
 export async function captureElement(
   element: Element,
   captions: ImageCaptions,
@@ -70,7 +77,7 @@ export async function captureElement(
   return toSvgImage(createFragment(area, drawn), captions, theme, patterns);
 }
 
-/** Captures the slide on the screen. */
+/** Captures the slide that is on screen as an SVG image, without the presentation's controls. */
 export function captureSlide(captions: ImageCaptions): Promise<SvgImage> {
   const slide = document.querySelector('.app > .presentation');
   const controls = slide?.querySelector('.presentation-controls');
@@ -119,14 +126,17 @@ function captureTimeline(
   return copy && createFragment({ width, height }, [copy, ...(key ? part(key, area).nodes : [])]);
 }
 
-/** Takes all rows of the visible columns. */
+/**
+ * Converts the log panel to SVG, with all rows of the columns that are in view. Returns null if the
+ * panel shows no log.
+ */
 function captureLog(
   panel: Element,
   part: (element: Element, area: DOMRect) => SvgFragment,
 ): SvgFragment | null {
   const sheet = panel.querySelector('.log[data-panels], .log-sheet');
   if (!sheet) return null;
-  // Beside the timeline, the rows have no names of their own.
+  // Beside the timeline, the log's rows hide their server names, so show them for the export.
   sheet.toggleAttribute('data-exporting', true);
   const { x, y, right, height } = sheet.getBoundingClientRect();
   const name = sheet.querySelector('.log-hidden-name')?.getBoundingClientRect();

@@ -2,7 +2,10 @@ import { withPortableFallback } from './fonts.ts';
 import { getPaintAttributes, parsePaint } from './paint.ts';
 import { createSvgNode, type SvgAttributes, type SvgNode } from './svgNode.ts';
 
-/** The attributes that are copied. All others (names, roles, handlers, URLs) are dropped. */
+/**
+ * The attributes that are copied into an exported image, for each supported SVG tag. All others
+ * (names, roles, handlers, URLs) are dropped.
+ */
 const GEOMETRY_ATTRIBUTES: Readonly<Record<string, readonly string[]>> = {
   svg: ['x', 'y', 'width', 'height', 'viewBox'],
   g: [],
@@ -15,14 +18,17 @@ const GEOMETRY_ATTRIBUTES: Readonly<Record<string, readonly string[]>> = {
   text: ['x', 'y', 'dx', 'dy'],
 };
 
-/** Omitted from the file when they have these initial values. */
+/**
+ * The default values of SVG stroke properties. A property that has its default value is omitted
+ * from the exported file.
+ */
 const STROKE_DEFAULTS = {
   'stroke-dasharray': 'none',
   'stroke-linecap': 'butt',
   'stroke-linejoin': 'miter',
 } as const;
 
-/** How far a thick stroke may extend beyond its bounding box. */
+/** How far a thick stroke may extend beyond its element's bounding box, in pixels. */
 const STROKE_OVERHANG = 4;
 
 /**
@@ -80,17 +86,26 @@ function getTransformAndOpacity(element: Element, style: CSSStyleDeclaration): S
   };
 }
 
-/** Preserves visible overflow. */
+/**
+ * Returns the `overflow` attribute for a nested `<svg>` whose overflow is visible, so that the
+ * exported copy is not clipped.
+ */
 const overflowOf = (tag: string, { overflow }: CSSStyleDeclaration): SvgAttributes =>
   tag === 'svg' && overflow === 'visible' ? { overflow } : {};
 
-/** Keeps message ids, so that people editing the image can find messages. */
+/**
+ * Returns the element's `data-message` attribute, if it has one. The export keeps it so that people
+ * who edit the image can find each message.
+ */
 function getMessageIdAttribute(element: Element): SvgAttributes {
   const message = element.getAttribute('data-message');
   return message === null ? {} : { 'data-message': message };
 }
 
-/** Null for an element with neither fill nor stroke, which is only a hit area. */
+/**
+ * Converts an element's computed fill and stroke to SVG attributes. Returns null if it has neither,
+ * which means that it is only an invisible click target.
+ */
 function getStyleAttributes(style: CSSStyleDeclaration, hasFill: boolean): SvgAttributes | null {
   const read = (name: string) => style.getPropertyValue(name);
   const alpha = (name: string) => Number(read(name) || 1);
@@ -130,7 +145,10 @@ export function getFontAttributes(style: CSSStyleDeclaration): SvgAttributes {
   };
 }
 
-/** Without layout (an area of zero width), everything counts as visible. */
+/**
+ * Whether an element's box overlaps the exported area. If the area has zero width because there is
+ * no layout, everything counts as visible.
+ */
 function intersectsArea(box: DOMRect, area: DOMRect): boolean {
   if (area.width === 0) return true;
   return (
@@ -141,7 +159,10 @@ function intersectsArea(box: DOMRect, area: DOMRect): boolean {
   );
 }
 
-/** Clipped text is dropped, because a partial number would be misleading. */
+/**
+ * Whether a text's box extends past the left or right edge of the exported area. Such a text is
+ * left out, because a partly visible number would be misleading.
+ */
 function isCut(box: DOMRect, area: DOMRect): boolean {
   return area.width > 0 && (box.left < area.left - 1 || box.right > area.right + 1);
 }

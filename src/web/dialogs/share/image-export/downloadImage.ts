@@ -12,12 +12,15 @@ import { svgToPng } from './svgToPng.ts';
 
 export type ImageFormat = 'svg' | 'png';
 
-/** What a picture's file is called. */
+/** The parts from which the file name of an exported image is built. */
 export interface ImageName {
-  /** Such as "Timeline" or "Slide 3". */
+  /** What the image shows, such as "Timeline" or "Slide 3". */
   readonly what: string;
   readonly title: string;
-  /** The event that a run's picture shows. Null for a slide, which has a number. */
+  /**
+   * The index of the event at which the image shows the run. It is null for a slide, whose number
+   * is in `what`.
+   */
   readonly step: number | null;
   readonly format: ImageFormat;
 }
@@ -45,7 +48,10 @@ export async function downloadSlideImage(name: ImageName): Promise<void> {
   await save(await captureSlide({ title: name.title, subtitle: name.what, narration: '' }), name);
 }
 
-/** Leading zeros keep a run's pictures in order. */
+/**
+ * The number of digits to which the event index in an image's file name is padded, so that the
+ * images of a run sort in order.
+ */
 const STEP_DIGITS = 3;
 
 async function save(image: SvgImage, { what, title, step, format }: ImageName): Promise<void> {

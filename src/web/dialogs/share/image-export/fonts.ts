@@ -1,9 +1,13 @@
-/** Above this size, the image falls back to system fonts. */
+/**
+ * The maximum size of the fonts that are embedded in an exported image. If they are larger, none is
+ * embedded and the image uses system fonts.
+ */
 const MAX_EMBEDDED_FONT_BYTES = 400_000;
 
 /**
- * Replaces the system's font in a list of families by Arial. Slide and drawing programs ignore an
- * embedded font, and texts collide in a wider one. Arial and its stand-ins are narrower than the page's.
+ * Replaces `system-ui` in a CSS font list with Arial and its equivalents. Slide and drawing
+ * programs ignore embedded fonts and use this fallback, and labels would overlap in a wider font.
+ * Arial is narrower than the page's own font.
  */
 export const withPortableFallback = (families: string): string =>
   families.replace('system-ui', 'Arial, Helvetica, "Liberation Sans"');
@@ -17,13 +21,14 @@ interface FontFaceInfo {
 }
 
 /**
- * `@font-face` rules with inline data for the page fonts that `text` needs. Empty if they are too
- * large or cannot be read.
+ * Returns `@font-face` rules, with the font data inlined, for those of the page's fonts that `text`
+ * needs. Returns an empty string if the fonts are too large or cannot be read.
  */
 export async function getEmbeddedFontCss(text: string, families: string): Promise<string> {
   const codePoints = [...new Set(text)].map((codePoint) => codePoint.codePointAt(0) as number);
   const named = facesOf(document.styleSheets).filter(({ family }) => families.includes(family));
-  // Every subset has the space. As in CSS, a family's last face with a character supplies it.
+  // Every font subset contains the space character. As in CSS, the last face of a family that has a
+  // character supplies it.
   const faces = named.filter((face) =>
     codePoints.some(
       (codePoint) =>

@@ -10,13 +10,22 @@ export interface HtmlToSvgContext {
   readonly patterns: StripePatterns;
   /** The visible area. Elements outside it are skipped. */
   readonly area: DOMRect;
-  /** A selector for what is left out. By default, all buttons. */
+  /**
+   * A CSS selector for the elements that are left out of the image. By default, these are the
+   * buttons.
+   */
   readonly controls?: string;
-  /** The baseline's distance from the top of a line, as a fraction of the line's height. */
+  /**
+   * Returns the distance from the top of a line of text to its baseline, as a fraction of the
+   * line's height.
+   */
   ascentOf(style: CSSStyleDeclaration): number;
 }
 
-/** The name of a state machine is a button too, but it belongs to the picture. */
+/**
+ * The default selector for the controls that are left out of an exported image. It matches every
+ * button except the name of a state machine, which is part of the diagram.
+ */
 const DEFAULT_CONTROLS = 'button:not(.state-row-name)';
 
 /**
@@ -83,7 +92,10 @@ function convertText(
   });
 }
 
-/** Keeps the order of a right-to-left line's words. Few programs know SVG's own `direction`. */
+/**
+ * Wraps a right-to-left line in Unicode embedding characters, so that its words keep their order.
+ * Few programs support SVG's own `direction` attribute.
+ */
 const embedRightToLeft = (text: string): string => `\u202b${text}\u202c`;
 
 function convertIcon(icon: SVGSVGElement, context: HtmlToSvgContext): SvgNode[] {
@@ -92,7 +104,10 @@ function convertIcon(icon: SVGSVGElement, context: HtmlToSvgContext): SvgNode[] 
   return copy ? [{ ...copy, attributes: { ...copy.attributes, ...toBox(box, context) } }] : [];
 }
 
-/** Sorts by z-index, so that sticky elements are painted above scrolled content. */
+/**
+ * Returns an element's child nodes sorted by z-index, so that sticky elements are painted above
+ * scrolled content.
+ */
 function getChildrenInPaintOrder(element: Element): Node[] {
   const height = (node: Node) => {
     if (!(node instanceof Element)) return 0;
@@ -115,7 +130,10 @@ function getClipInside(style: CSSStyleDeclaration, box: DOMRect, limit: TextClip
   return { left, right, bottom, hasEllipsis: isClamped || style.textOverflow === 'ellipsis' };
 }
 
-/** Handles lines drawn with an empty, absolutely positioned `::after`. */
+/**
+ * Converts an element's `::after` to SVG if it is empty and absolutely positioned, which is how the
+ * diagrams draw some lines.
+ */
 function convertPseudoElement(
   element: Element,
   box: DOMRect,
@@ -140,7 +158,10 @@ const toBox = ({ left, top, width, height }: DOMRect, { area }: HtmlToSvgContext
   height,
 });
 
-/** 1×1 boxes are visually hidden text for screen readers. */
+/**
+ * Whether a box overlaps the exported area. A 1×1 box never counts, because that is visually hidden
+ * text for screen readers.
+ */
 function isInView(box: DOMRect, area: DOMRect): boolean {
   if (box.width === 1 && box.height === 1) return false;
   return (

@@ -5,9 +5,9 @@ import { type TextMeasurer, wrapText } from './textMeasurer.ts';
 export interface ImageCaptions {
   /** The scenario's title. */
   readonly title: string;
-  /** Protocol, time and event. */
+  /** The line below the title, which gives the protocol, the virtual time and the event number. */
   readonly subtitle: string;
-  /** Describes the latest event. */
+  /** The caption below the image, which describes the latest event. */
   readonly narration: string;
 }
 
@@ -33,7 +33,10 @@ const GAP = 12;
 const MIN_WIDTH = 520;
 const LINE_HEIGHT = 1.4;
 
-/** Stacks the fragments, with a title above and a caption below. */
+/**
+ * Lays out an exported image. It stacks the fragments vertically on a background, with the title
+ * above and the caption below.
+ */
 export function layoutImage(
   captions: ImageCaptions,
   fragments: readonly SvgFragment[],
@@ -72,7 +75,10 @@ export function layoutImage(
   return { ...size, nodes: [paper, ...head, ...body, ...foot] };
 }
 
-/** The root element of a self-contained SVG file. */
+/**
+ * Wraps a laid-out image in the root element of a self-contained SVG file, with its title, styles
+ * and pattern definitions.
+ */
 export function createSvgDocument(
   { width, height, nodes: inside }: SvgFragment,
   {
@@ -102,6 +108,9 @@ export function createSvgDocument(
   );
 }
 
-/** Matches the page: tabular digits where it has them, and no ligatures in ballots. */
+/**
+ * The CSS that makes text in an exported image match the page: tabular digits where the page has
+ * them, and no ligatures in the monospace font of ballots.
+ */
 const TEXT_CSS =
   'text[data-tabular]{font-variant-numeric:tabular-nums}text[font-family*="Mono"]{font-variant-ligatures:none}';

@@ -1,7 +1,10 @@
 import { getPaintAttributes, parsePaint } from './paint.ts';
 import { createSvgNode, type SvgNode } from './svgNode.ts';
 
-/** Collects an image's SVG patterns, defining each only once. */
+/**
+ * Converts striped CSS backgrounds to SVG patterns, and collects those patterns so that an image
+ * defines each only once.
+ */
 export interface StripePatterns {
   /** The SVG fill of each striped layer of a CSS background, bottom layer first. */
   fillsOf(backgroundImage: string): string[];
@@ -28,12 +31,15 @@ export function createStripePatterns(): StripePatterns {
   };
 }
 
-/** CSS lists the topmost layer first. */
+/** Splits a computed `background-image` into its repeating gradients, topmost first as in CSS. */
 function layersOf(image: string): string[] {
   return image.split(/,\s*(?=repeating-linear-gradient\()/);
 }
 
-/** Parses a computed repeating gradient: an angle, then colours with their pixel positions. */
+/**
+ * Converts a computed `repeating-linear-gradient` of stripes to an SVG `<pattern>`. Returns null if
+ * the layer is not such a gradient.
+ */
 function patternOf(layer: string, id: string): SvgNode | null {
   const angle = /^repeating-linear-gradient\((-?[\d.]+)deg,/.exec(layer)?.[1];
   if (angle === undefined) return null;

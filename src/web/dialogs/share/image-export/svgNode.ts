@@ -2,7 +2,7 @@ import { escapeXml, escapeXmlAttribute } from '#lib/xml';
 import { formatSvgNumber } from '../../../design-system/roundedBox.ts';
 
 /**
- * An element of an exported image. Serialized by this module instead of the browser, so that
+ * An SVG element of an exported image. This module serializes it, rather than the browser, so that
  * nothing unintended gets into the file.
  */
 export interface SvgNode {
@@ -21,7 +21,7 @@ export function createSvgNode(
   return { tag, attributes, children: inside.filter((one) => one !== null) };
 }
 
-/** Escapes all text and attribute values. */
+/** Serializes an SVG node and its children to XML, escaping all text and attribute values. */
 export function serializeSvg({ tag, attributes, children }: SvgNode): string {
   const listed = Object.entries(attributes).map(
     ([name, value]) =>

@@ -1,6 +1,6 @@
 import type { SvgImage } from './captureImage.ts';
 
-/** Double resolution, so that it is sharp on a slide. */
+/** The pixel scale of an exported PNG. Double resolution keeps the image sharp on a slide. */
 const PNG_SCALE = 2;
 
 export async function svgToPng({ svg, width, height }: SvgImage): Promise<Blob> {

@@ -31,7 +31,10 @@ export function getRenderedTextLines(node: Text, limit: TextClip): TextLine[] {
   });
 }
 
-/** Collapsed whitespace has no box and is skipped. */
+/**
+ * Returns each character of a text node with its box on screen. Collapsed whitespace has no box and
+ * is skipped.
+ */
 function getCharBoxes(node: Text): CharBox[] {
   const range = document.createRange();
   let at = 0;
@@ -58,8 +61,9 @@ function groupIntoLines(chars: readonly CharBox[]): CharBox[][] {
 const TOLERANCE_PX = 0.5;
 
 /**
- * The part of a line that shows. Null if there is none, as of text that is only for screen readers.
- * @param isContinued whether the text goes on in lines that are clipped
+ * Returns the visible part of one line of text, with an ellipsis where CSS shows one. Returns null
+ * if nothing is visible, as with text that is only for screen readers.
+ * @param isContinued whether the text continues in further lines that are clipped
  */
 function clipLine(
   chars: readonly CharBox[],
