@@ -27,28 +27,51 @@ import { describeLostDecision } from './lostDecision.ts';
 import { toSentence } from './toSentence.ts';
 import { describeViolation } from './violationSummaries.ts';
 
-/** The rules fired and facts of one event. The narrator turns it into text on demand. */
+/**
+ * The protocol rules that fired in one event, and their facts. The narrator turns this into text on
+ * demand.
+ */
 export interface EventSummary {
-  /** The most important item. */
+  /**
+   * The most important thing that happened in the event, which becomes its one-sentence summary.
+   */
   readonly headline: EventSummaryItem;
-  /** The headline's instance, if there are several and the headline does not name it. */
+  /**
+   * The instance that the headline is about. It is null unless the run has several instances and
+   * the headline's own sentence does not name one.
+   */
   readonly instance: number | null;
   /** Every rule that fired, in order, plus dropped messages and violations. */
   readonly details: readonly EventSummaryItem[];
-  /** The value that this event made chosen. Only an outside observer can see this. */
+  /**
+   * A sentence that says which value became chosen in this event, or null if none did. Only an
+   * outside observer can see that a value is chosen.
+   */
   readonly chosen: PhraseOrString | null;
 }
 
-/** A rule that fired at a node, with its facts, or a ready-made phrase. */
+/**
+ * One item of an event's summary: either a protocol rule that fired at a node, with its facts, or
+ * ready-made text.
+ */
 export type EventSummaryItem =
   | { readonly rule: string; readonly node: Address; readonly because: RuleFacts }
-  /** A ready-made phrase, whose `rule` is the id of a violated property, or `network.` plus a message's fate. */
+  /**
+   * An item with ready-made text. Its `rule` is the id of a violated property, or `network.`
+   * followed by what happened to a message, as in `network.lost`.
+   */
   | { readonly rule: string; readonly said: PhraseOrString };
 
-/** Each event's summary, cached by the snapshot after it for as long as the history keeps that snapshot. */
+/**
+ * Caches each event's summary. The key is the snapshot after the event, so an entry lasts as long
+ * as the history keeps that snapshot.
+ */
 const SUMMARIES = new WeakMap<Snapshot, EventSummary>();
 
-/** The summary of an event of the branch. Undefined if it has no such event. */
+/**
+ * Returns the summary of the event at this index of the branch, or undefined if there is no such
+ * event.
+ */
 export function getEventSummary(
   records: BranchRecords,
   eventIndex: number,
@@ -103,8 +126,8 @@ function headlineOf(
 }
 
 /**
- * Makes an item the headline of its event's summary. `instance` is the event's slot if the run has
- * several and the item's sentence names none, and null otherwise.
+ * Makes an item the headline of its event's summary. The returned `instance` is the event's slot if
+ * the run has several slots and the item's sentence names none. Otherwise it is null.
  */
 export function toHeadline(
   headline: EventSummaryItem,
@@ -123,7 +146,10 @@ export function describeEnvironment({ event, outcome, before, after }: EventStep
   });
 }
 
-/** Whether a headline must be preceded by its instance: it names none, and the run has several. */
+/**
+ * Whether an event's one-sentence summary needs a prefix such as "Instance 2:". It does if the run
+ * has several instances and the sentence names none.
+ */
 function needsInstanceLabel({ rule }: EventSummaryItem, { after }: EventStep): boolean {
   const { events } = getPresenter(after.protocol);
   return after.facts.instances.size > 1 && (events.omitsSlot?.(rule) ?? false);
@@ -140,7 +166,10 @@ function firedIn({ rule, because }: Explanation, step: EventStep): EventSummaryI
   return { rule, node, because: { ...because, ...getContextFacts(because, node, step) } };
 }
 
-/** Facts that a rule's description needs but the rule itself cannot know. */
+/**
+ * Returns facts that the sentence for a protocol rule needs but that the rule itself cannot know,
+ * such as the cluster's size and whether a bug is enabled.
+ */
 function getContextFacts(
   facts: RuleFacts,
   node: Address,
@@ -187,7 +216,10 @@ function lossesOf({ event, outcome, after }: EventStep): EventSummaryItem[] {
   return arriving ? [...losses, { rule: 'network.underWay', said: arriving }] : losses;
 }
 
-/** Words a violation. The event's main one takes the place of its caption, and so also tells of a restart with an empty disk. */
+/**
+ * Converts a violation into an item of an event's summary. The event's main violation replaces its
+ * normal caption, so if the event is a restart with an empty disk, that item says so too.
+ */
 function toSummaryItem(violation: Violation, step: EventStep, isMain: boolean): EventSummaryItem {
   const { event, after } = step;
   const sentence = describeViolation(violation, after.protocol);
@@ -200,7 +232,10 @@ function toSummaryItem(violation: Violation, step: EventStep, isMain: boolean): 
   };
 }
 
-/** Says which value this event made chosen, or null. A later ballot with the already chosen value does not count. */
+/**
+ * Returns a sentence that says which value became chosen in this event, or null if none did.
+ * Choosing the already chosen value again in a later ballot does not count.
+ */
 function chosenBy({ event, outcome, before, after }: EventStep): PhraseOrString | null {
   if (outcome.node === null || isClerk(outcome.node)) return null;
   const step = { event, outcome, before: before.world, after: after.world };

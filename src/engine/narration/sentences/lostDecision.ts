@@ -13,8 +13,8 @@ import { getMessageSlot } from '../../snapshot/messageTitles.ts';
 type Lost = Pick<Envelope<ClusterMessage>, 'from' | 'to' | 'message'>;
 
 /**
- * An extra sentence on what happens after a decision message is dropped. Empty for other messages,
- * or if the receiver already knows.
+ * Returns an extra sentence that says what happens next after a decision message is dropped.
+ * Returns an empty string for other messages, or if the receiver already knows the decision.
  */
 export function describeLostDecision(lost: Lost, world: ClusterWorld): PhraseOrString {
   const { from, to, message } = lost;

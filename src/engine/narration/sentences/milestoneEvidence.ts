@@ -23,7 +23,7 @@ import { getAdoptedBallot } from '../facts/valueRoute.ts';
 import { isSameReply } from '../stops/copiedReplies.ts';
 import type { MilestonePart } from '../stops/milestoneParts.ts';
 
-/** The most messages that are searched for the promise that reported a vote. */
+/** The maximum number of messages that are searched for the promise that reported a vote. */
 const MAX_PHASE_MESSAGES = 200;
 
 export function getPartEvidence(
@@ -49,7 +49,10 @@ export function getPartEvidence(
   };
 }
 
-/** Changes a caption's evidence to cite a duplicated reply, instead of the reply that completed the majority. */
+/**
+ * Changes the messages that a caption refers to, so that it highlights a duplicated reply instead
+ * of the reply that completed the majority.
+ */
 export function citeCopiedReply(
   evidence: Evidence,
   { step, copiedReply }: MilestonePart,
@@ -63,8 +66,8 @@ export function citeCopiedReply(
 }
 
 /**
- * The server and the message that a caption on a rise of Min refers to. If Min rises twice at one
- * instant, it is the message that caused the higher value.
+ * Returns the server and the message that a caption about a rise of Min refers to. If Min rises
+ * twice at one instant, the message is the one that caused the higher value.
  */
 function getMinEvidence(parts: readonly MilestonePart[]): Evidence {
   const moves = parts.filter(({ kind }) => kind === 'min');
@@ -114,8 +117,8 @@ function citePart(part: MilestonePart, source: RunSource): readonly Citation[] {
 }
 
 /**
- * Cites all copies of the message `sent` that the step sent, for a caption. Copies to servers that
- * are not running are left out, unless there are no others.
+ * Returns a caption's reference to the message `sent`, including all copies of it that the step
+ * broadcast. Copies to servers that are not running are left out, unless there are no others.
  */
 function citeSent({ step, sent }: MilestonePart): readonly Citation[] {
   if (!sent) return [];
@@ -126,7 +129,10 @@ function citeSent({ step, sent }: MilestonePart): readonly Citation[] {
   return citeCopies(prefer(copies, ({ to }) => isClerk(to) || isRunning(step.after.world, to)));
 }
 
-/** The promise that reported a vote which the step adopts. Empty if there is none, or if the vote was the server's own. */
+/**
+ * Returns a caption's reference to the promise that reported the vote that this step adopts. The
+ * list is empty if the step adopts nothing, or if the vote was the server's own.
+ */
 function citeReport({ step, slot }: MilestonePart, { trace }: RunSource): readonly Citation[] {
   const { outcome, eventIndex } = step;
   const [adopted] = outcome.explanations
@@ -148,7 +154,7 @@ function citeReport({ step, slot }: MilestonePart, { trace }: RunSource): readon
   return citeMessage(promise);
 }
 
-/** All the rejections that have made a proposer give up its ballot. */
+/** Returns a caption's reference to all the rejections that made a proposer give up its ballot. */
 function citeReceivedRejections(
   { step }: MilestonePart,
   { trace }: RunSource,
@@ -164,7 +170,10 @@ function citeReceivedRejections(
   return citeCopies([last, ...earlier]);
 }
 
-/** Cites a rejection together with the message that it rejects, or else the message in which a server saw a higher ballot. */
+/**
+ * Returns a caption's references to a rejection and the message that it rejects. If the step sent
+ * no rejection, it refers to the message in which the server saw a higher ballot.
+ */
 function citeRejection({ step: { outcome } }: MilestonePart): readonly Citation[] {
   const arrived = outcome.ended?.wire;
   const rejection = outcome.posted.find(

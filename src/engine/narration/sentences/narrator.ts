@@ -8,23 +8,29 @@ import type { Snapshot } from '../../scenario/run.ts';
 import { type EventSummary, type EventSummaryItem, summarizeEvent } from './eventSummary.ts';
 
 export interface EventNarration {
-  /** A one-sentence summary. */
+  /** A one-sentence summary of the event. */
   readonly headline: string;
   /** Every rule that fired, in order, plus dropped messages and violations. */
   readonly details: readonly NarrationDetail[];
-  /** Set if the event made a value chosen, which only an outside observer can see. */
+  /**
+   * A sentence that says which value became chosen in this event, or null if none did. Only an
+   * outside observer can see that a value is chosen.
+   */
   readonly chosen: string | null;
 }
 
 export interface NarrationDetail {
-  /** The id of the rule that fired or the property that was violated, or `network.` plus a message's fate. */
+  /**
+   * The id of the protocol rule that fired or of the property that was violated. For a dropped
+   * message, it is `network.` followed by what happened to it, as in `network.lost`.
+   */
   readonly rule: string;
   readonly text: string;
-  /** Whether this detail is the one that the headline tells. */
+  /** Whether this detail is the one used as the event's one-sentence summary. */
   readonly isHeadline: boolean;
 }
 
-/** The sentences that describe one event, in the vocabulary of the papers. */
+/** Returns the sentences that describe one event, using the terms of the Paxos papers. */
 export function narrateEvent(
   event: ClusterEvent,
   outcome: ClusterOutcome,
@@ -34,7 +40,10 @@ export function narrateEvent(
   return narrateSummary(summarizeEvent(event, outcome, before, after), 'papers');
 }
 
-/** Each event's sentences in each vocabulary, cached because the event list rerenders on every event. */
+/**
+ * Caches each event's sentences for each vocabulary (the papers' terms or DSLabs's), because the
+ * event list rerenders on every event.
+ */
 const NARRATION_CACHE: Readonly<Record<VocabularyName, WeakMap<EventSummary, EventNarration>>> = {
   papers: new WeakMap(),
   dslabs: new WeakMap(),

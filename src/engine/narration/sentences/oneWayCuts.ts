@@ -17,11 +17,18 @@ export const canOnlySend = (snapshot: Snapshot, server: Address): boolean =>
   getCutOffServers(snapshot, [server]).length > 0 &&
   !isCutOff(snapshot, (to) => canSend(snapshot, server, to));
 
-/** What a server without a majority cannot do. One that can only send does reach a majority, which may even accept its value. */
+/**
+ * Returns "cannot reach a majority" for a server without a majority. If the server can send but not
+ * receive, it returns "cannot hear from a majority", because a majority does get its messages and
+ * may even accept its value.
+ */
 export const describeMissingMajority = (snapshot: Snapshot, server: Address): string =>
   `cannot ${canOnlySend(snapshot, server) ? 'hear from' : 'reach'} a majority`;
 
-/** Explains why a leader that can only send stays the leader. Null unless its heartbeats reach every running server. */
+/**
+ * Returns text that explains why a leader that can send but not receive stays the leader. Returns
+ * null unless its heartbeats reach every running server.
+ */
 export function describeSendOnlyLeader(snapshot: Snapshot, leader: Address): string | null {
   const { protocol, world } = snapshot;
   const sendsHeartbeats =

@@ -7,11 +7,13 @@ import { getMessageTitleWithRoute } from '../../snapshot/messageTitles.ts';
 import { summarizeEvent, toHeadline } from './eventSummary.ts';
 import { narrateSummary } from './narrator.ts';
 
-// What pointing at a part of the timeline says. The sentences are those of the rules that fired.
+// The explanations shown when the user hovers over a part of the timeline. They reuse the sentences
+// of the protocol rules that fired.
 
 /**
- * The sentence for an event of the branch. With `prefersAnswer`, it tells what an acceptor
- * answered, even if the event did something more notable.
+ * Returns the one-sentence summary of an event of the branch.
+ * @param prefersAnswer whether to describe an acceptor's answer, even if something more notable
+ *   happened in the event
  */
 function narrateAt(
   records: BranchRecords,
@@ -32,7 +34,10 @@ function narrateAt(
   return narrateSummary(told, vocabulary).headline;
 }
 
-/** The sentence on why a server acted as it did in an event, preferring what its acceptor answered. */
+/**
+ * Returns a sentence that says why a server acted as it did in an event. If its acceptor answered a
+ * message, the sentence is about that answer.
+ */
 export function explainEvent(
   records: BranchRecords,
   eventIndex: number,
@@ -41,7 +46,10 @@ export function explainEvent(
   return narrateAt(records, eventIndex, vocabulary, true);
 }
 
-/** What a message did when it arrived, or else why it was sent. It never looks beyond the cursor. */
+/**
+ * Returns a sentence that says what a message did when it arrived or, if it is still in flight, why
+ * it was sent. It never reveals anything after the current event, `cursor`.
+ */
 export function explainMessage(
   records: BranchRecords,
   message: TracedMessage,

@@ -2,8 +2,9 @@ import { type PhraseOrString, phrase, renderPhrase } from '#protocols/shared/phr
 import { capitalize } from '#protocols/shared/protocolLabels';
 
 /**
- * Makes a clause a sentence, with a capital and a full stop. A value must keep its case, so only a
- * phrase's fixed text gets the capital: a clause that begins with an ordinary word has to be a phrase.
+ * Turns a clause into a sentence by adding a capital and a full stop. A value must keep its case,
+ * so only the fixed text of a `phrase` template is capitalized. A clause that begins with an
+ * ordinary word must therefore be a `phrase`, not a plain string.
  */
 export const toSentence = (clause: PhraseOrString): PhraseOrString =>
   phrase`${capitalizeFixedText(clause)}.`;
@@ -16,5 +17,5 @@ function capitalizeFixedText(text: PhraseOrString): PhraseOrString {
   return { ...text, values: values.with(0, capitalizeFixedText(values[0])) };
 }
 
-/** The length of a text in words, which limits how much one caption may tell. */
+/** Returns the number of words in a text. Captions have a word limit. */
 export const countWords = (text: PhraseOrString): number => renderPhrase(text).split(' ').length;

@@ -13,8 +13,8 @@ import { isUndecided } from '../facts/slots/slotFacts.ts';
 import type { MilestonePart } from './milestoneParts.ts';
 
 /**
- * A kind of event that gets its own caption while the *Keep sending* switch is on, once after each
- * fault or repair.
+ * A kind of event that gets its own caption while the *Keep sending* switch is on. Each kind gets a
+ * caption only once after each fault or repair.
  */
 export type News =
   | 'clientRetry'
@@ -29,8 +29,8 @@ export type News =
   | 'min';
 
 /**
- * Classifies an event during the recovery from a fault or repair, to decide whether *Keep sending*
- * shows a caption for it. Null if the event is routine.
+ * Classifies an event during the recovery from a fault or repair, to decide whether it gets a
+ * caption while the *Keep sending* switch is on. Returns null if the event is routine.
  */
 export function findNews(part: MilestonePart, catchUps: readonly CatchUp[]): News | null {
   const { kind, step } = part;
@@ -58,9 +58,10 @@ export function findNews(part: MilestonePart, catchUps: readonly CatchUp[]): New
 }
 
 /**
- * Classifies an event while no recovery from a fault is in progress, to decide whether
- * *Keep sending* shows a caption for it. Null if the event is routine. Retries, holes and adoptions
- * then mostly are, since rival clients and a lossy network cause them all the time.
+ * Classifies an event outside of any recovery from a fault, to decide whether it gets a caption
+ * while the *Keep sending* switch is on. Returns null if the event is routine. Most retries, holes
+ * and adoptions count as routine here, because competing clients and a lossy network cause them all
+ * the time.
  */
 export function findLateNews(part: MilestonePart, catchUps: readonly CatchUp[]): News | null {
   const { kind, step, fold } = part;

@@ -21,16 +21,25 @@ interface Arrival {
   readonly eventIndex: number;
 }
 
-/** For each kind of milestone that needs a majority, the category of the replies that are counted. */
+/**
+ * For each kind of captioned event that needs a majority, the category of the replies that count
+ * towards that majority.
+ */
 const COUNTED_REPLIES: Partial<Record<MilestoneKind, string>> = {
   accept: 'promise',
   elected: 'promise',
   decided: 'accepted',
 };
-/** The most replies that are remembered, which bounds the memory of a long run without requests. */
+/**
+ * The maximum number of replies that are remembered in order to detect duplicates. This bounds the
+ * memory used in a long run without requests.
+ */
 const MAX_ARRIVALS = 100;
 
-/** Whether two replies give one proposer the same answer on one ballot and slot, whoever has sent them. */
+/**
+ * Whether two replies give the same proposer the same answer for the same ballot and slot,
+ * regardless of who sent them.
+ */
 export const isSameReply = (
   a: Pick<Reply, 'to' | 'message'>,
   b: Pick<Reply, 'to' | 'message'>,
@@ -41,8 +50,9 @@ export const isSameReply = (
   isSameBallot(getMessageBallot(a.message), getMessageBallot(b.message));
 
 /**
- * Creates a function that sets `copiedReply` on each milestone part whose phase received a
- * duplicated reply. It must be given every group of simultaneous steps, in order.
+ * Creates a function that sets `copiedReply` on each captioned event that completes a phase in
+ * which a reply arrived twice. The function must be called with every group of simultaneous steps,
+ * in order.
  */
 export function createCopyFinder(): (
   group: readonly BranchStep[],

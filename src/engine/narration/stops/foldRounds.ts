@@ -16,44 +16,54 @@ type Parts = readonly MilestonePart[];
 interface OpenFold {
   readonly firstEvent: number;
   lags: readonly MissedSlots[];
-  /** The time at which a server last learned one of the missed slots. */
+  /** The time at which a lagging server last learned one of the slots that it missed. */
   advancedAt: Micros;
   /**
-   * A leader election during the catch-up. Its caption comes at the end, since pausing for it would
-   * interrupt the catch-up.
+   * A leader election that happened during the catch-up. Its caption is shown at the end, because
+   * pausing for it would interrupt the catch-up.
    */
   election: MilestonePart | undefined;
 }
 
 interface FoldedCatchUp {
   readonly parts: Parts;
-  /** Whether these steps are part of a long catch-up, whose retries never count as futile. */
+  /**
+   * Whether these steps are part of a server's catch-up on many slots. Retries during such a
+   * catch-up never count as futile.
+   */
   readonly isCatchingUp: boolean;
 }
 
-/** The time without progress after which a catch-up counts as over, so that it hides nothing later. */
+/**
+ * If a lagging server learns nothing for this long, its catch-up counts as over, so that it no
+ * longer suppresses the captions of later events.
+ */
 const MAX_STALL = msToMicros(1000);
 /**
- * The most events of a catch-up that are played without a pause, which bounds what one press of
- * *Next phase* has to simulate.
+ * The maximum number of events of a server's catch-up that are played without a pause. This bounds
+ * what one press of *Next phase* has to simulate.
  */
 const MAX_CATCH_UP_EVENTS = 6000;
 const INTERRUPTIONS: readonly MilestoneKind[] = ['action', 'violation', 'caption'];
 
 /**
- * Creates a function that replaces the many milestones of a long catch-up by one at its start. It
- * must be given every group of simultaneous steps with its parts, in order.
+ * Creates a function that replaces the many captions of a server's long catch-up with a single
+ * caption at its start. The function must be called with every group of simultaneous steps and its
+ * captioned events (`parts`), in order.
  */
 export function createCatchUpFolder(): (
   group: readonly BranchStep[],
   parts: Parts,
 ) => FoldedCatchUp {
   let current: OpenFold | null = null;
-  /** Whether the scan has passed an action or the run's start. Until then, it may have begun in the middle of a catch-up. */
+  /**
+   * Whether the steps seen so far include an action or the start of the run. Until they do, the
+   * scan may have begun in the middle of a catch-up.
+   */
   let hasSeenStart = false;
   /**
-   * Whether the last catch-up stopped making progress. A server's further prepares then start no
-   * new catch-up, or playback would never end.
+   * Whether the last catch-up stopped making progress. If so, a server's further prepares do not
+   * start a new catch-up, because playback would otherwise never end.
    */
   let hasStalled = false;
 
@@ -105,7 +115,10 @@ export function createCatchUpFolder(): (
   };
 }
 
-/** The last election among these parts whose winner leads afterwards. In PMMC, a candidate may be preempted as it is elected. */
+/**
+ * Returns the last election among these events whose winner is leader afterwards. In PMMC, a
+ * candidate may be preempted at the moment that it is elected.
+ */
 const findElection = (parts: Parts): MilestonePart | undefined =>
   parts.findLast(
     ({ kind, step: { after, outcome } }) =>
@@ -126,8 +139,9 @@ export const hasDecided = ({ outcome }: BranchStep, server: Address): boolean =>
   outcome.explanations.some(({ rule }) => getNotableKind(rule) === 'decide');
 
 /**
- * The servers that have missed many slots, with those slots, if the server that takes `step` is
- * among them. Empty otherwise. One caption covers all their catch-ups.
+ * If the server that takes this step has missed many slots, returns all servers that have missed
+ * many slots, each with its missed slots. One caption then covers all their catch-ups. Otherwise
+ * returns an empty list.
  */
 function listLongLags({ missedByServer = [], step }: MilestonePart): readonly MissedSlots[] {
   const long = missedByServer.filter(({ missing }) => isLongCatchUp(missing.length));

@@ -26,18 +26,30 @@ export interface MissedSlots {
 /** Which decided slots each server has missed, just before one step. */
 export interface StepLags {
   lacks(server: Address, slot: number): boolean;
-  /** The missed slots of each connected server that can still learn them. */
+  /** Returns the missed slots of each server that can reach a majority and can still learn them. */
   listMissedSlots(): readonly MissedSlots[];
 }
 
-/** How many earlier messages and slot events are read. Only a recent one can still leave a server behind. */
+/**
+ * How many earlier messages, proposals and decisions are read when tracking starts in the middle of
+ * a run. Only recent ones can still cause a server to fall behind.
+ */
 const MAX_EARLIER = 200;
 
-/** Follows the servers' lags through consecutive steps, of which the first follows an event of the trace. */
+/**
+ * Tracks which decided slots each server has missed, through consecutive steps that may be only
+ * simulated. The first step must directly follow a recorded event.
+ */
 export interface LagFollower {
-  /** Moves on to the next step. The result holds until the next call. */
+  /**
+   * Advances to the next step, and returns which slots the servers had missed just before it. The
+   * result is valid until the next call.
+   */
   getLagsBefore(step: BranchStep): StepLags;
-  /** The slots that a server missed the last time that it fell behind, before the latest step. */
+  /**
+   * Returns the slots that a server missed the last time that it fell behind, before the latest
+   * step.
+   */
   listLatestMissed(server: Address): readonly number[];
 }
 

@@ -24,7 +24,10 @@ import { getLeaders } from '../../snapshot/requestOutlook.ts';
 import type { CopiedReply } from './copiedReplies.ts';
 import type { MissedSlots, StepLags } from './followLags.ts';
 
-/** The kinds of event that get a caption, most important first. A long caption omits the later ones. */
+/**
+ * The kinds of event that get a caption, most important first. If a caption would be too long, it
+ * omits the less important kinds.
+ */
 export const MILESTONE_KINDS = [
   'violation', // A safety property fails.
   'action', // The user or a script does something, such as a request or a crash.
@@ -47,35 +50,49 @@ export const MILESTONE_KINDS = [
 
 export type MilestoneKind = (typeof MILESTONE_KINDS)[number];
 
-/** One thing that a step achieved, such as choosing a value. A milestone consists of such parts. */
+/**
+ * One notable thing that happened in a step, such as a value being chosen. A milestone (a group of
+ * simultaneous events that gets one caption) consists of such parts.
+ */
 export interface MilestonePart {
   readonly kind: MilestoneKind;
   readonly step: BranchStep;
-  /** The slot that the part is about. For `min`, it is the new Min. */
+  /** The slot that this event is about. For the kind `min`, it is the new Min. */
   readonly slot?: number | undefined;
-  /** The message that was sent, if the part is a request, a prepare, an accept or a reply. */
+  /**
+   * The message that was sent, if this event is the sending of a request, a prepare, an accept or a
+   * reply.
+   */
   readonly sent?: Envelope<ClusterMessage> | undefined;
-  /** The servers that are behind just before this part, if it learns or asks for a missed slot. */
+  /**
+   * The servers that were behind just before this event, with the slots that they lacked. It is set
+   * only if the event learns or asks for a missed slot.
+   */
   readonly missedByServer?: readonly MissedSlots[];
-  /** For a part that completes a phase: a reply that it has counted, and the network's copy of it. */
+  /**
+   * If this event completes a phase in which a reply arrived twice: that reply and the network's
+   * duplicate of it.
+   */
   readonly copiedReply?: CopiedReply;
   /**
-   * Set if this event begins a long catch-up whose further events get no captions of their own
-   * (`foldRounds.ts`). `lags` are the servers that catch up, with the slots that they lack.
+   * Set if this event begins a catch-up on many slots, whose further events get no captions of
+   * their own (see `foldRounds.ts`). `lags` are the servers that are catching up, with the slots
+   * that they lack.
    */
   readonly fold?: { readonly kind: 'catchUp'; readonly lags: readonly MissedSlots[] };
 }
 
 /**
- * The things worth a caption that one step achieves, such as a value being chosen. It includes
- * those that repeat an earlier caption.
+ * Returns the things in one step that deserve a caption, such as a value being chosen. It includes
+ * those that only repeat an earlier caption.
  */
 export function findParts(step: BranchStep, lags: StepLags): readonly MilestonePart[] {
   const { event, outcome, after } = step;
   if (leadsToOnlyStop(step)) return showsNewCaption(step) ? [{ kind: 'caption', step }] : [];
   if (isLeftToScript(step)) return [];
   if (causesViolation(step)) return [{ kind: 'violation', step }];
-  // An experiment's captions say what its script does, so only what comes of that is news.
+  // An experiment's captions already say what its script does, so only the consequences get a
+  // generated caption.
   if (isAction(step) && !step.experiment) return [{ kind: 'action', step }];
   const parts: Omit<MilestonePart, 'step'>[] = [];
   if (showsNewCaption(step)) parts.push({ kind: 'caption' });
@@ -92,13 +109,20 @@ export function findParts(step: BranchStep, lags: StepLags): readonly MilestoneP
   );
 }
 
-/** Whether the step comes before the last caption of an experiment that stops only at its captions. */
+/**
+ * Whether the step belongs to an experiment (a captioned script that plays by itself) that pauses
+ * only at its own captions, and comes before the last of those captions.
+ */
 export function leadsToOnlyStop({ experiment, before }: BranchStep): boolean {
   if (!experiment?.stopsOnlyAtCaptions || experiment.conclusion === undefined) return false;
   return before.cue.saying !== experiment.conclusion;
 }
 
-/** Whether a step gets no stop because an experiment's next caption follows before any message moves, and would say the same. */
+/**
+ * Whether playback skips the pause at this step of an experiment (a captioned script that plays by
+ * itself). It does if the script's next caption follows before any message moves, and would say the
+ * same thing.
+ */
 function isLeftToScript(step: BranchStep): boolean {
   const { cue, world } = step.after;
   if (showsNewCaption(step) || !step.experiment?.stepsBeforeCaption.has(cue.step)) return false;
@@ -180,14 +204,14 @@ function findLogChanges(
     else if (wasKeptFromIt) parts.push({ kind: 'catchUp', slot });
 
     const followsHole = slot > first && isHole(state, slot - 1);
-    // A server that is catching up learns its slots in any order, and those holes are no news.
+    // A server that is catching up learns its slots in any order, and those holes need no caption.
     const isFollowersHole = !wasKeptFromIt && lags.lacks(node, slot - 1);
     if (followsHole && (isFirstToLearn || isFollowersHole))
       parts.push({ kind: 'hole', slot: slot - 1 });
   }
   if (outcome.explanations.some(({ rule }) => getNotableKind(rule) === 'forget')) {
-    // A leader's followers forget a heartbeat later, together. Without a leader, each server's Min
-    // moves in the course of some later round, and only the first of them is news.
+    // With a leader, the followers forget together, one heartbeat later. Without a leader, each
+    // server's Min rises during some later round, and only the first rise gets a caption.
     const getMin = (snapshot: Snapshot): number =>
       hasLeader ? getLogProgress(snapshot, node).firstKept : getHighestMin(snapshot);
     if (getMin(after) > getMin(before)) parts.push({ kind: 'min', slot: getMin(after) });

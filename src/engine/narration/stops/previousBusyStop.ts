@@ -6,7 +6,10 @@ import { findLastAction } from '../facts/busyRunQueries.ts';
 import { getRequestedAt } from '../facts/openRound.ts';
 import { type BusyState, findBusyStop, isPhaseStop, passStop, ROUTINE_STATE } from './busyStops.ts';
 
-/** The most events that one press of Previous reads again. That covers a recovery from a fault, and the requests after it. */
+/**
+ * The maximum number of events that one press of the *Previous* button scans again. This is enough
+ * for a recovery from a fault and the requests after it.
+ */
 const MAX_EARLIER_EVENTS = 500;
 
 export interface BusyPlace {
@@ -15,9 +18,10 @@ export interface BusyPlace {
 }
 
 /**
- * The place to which *Previous* goes back while *Keep sending* is on, or null. `isAtOutcome` says
- * that the caption is summing up a recovery. The result may then be at the cursor's own event,
- * since that summary can share its event with the caption before it.
+ * Returns the point to which the *Previous* button goes back while the *Keep sending* switch is on,
+ * or null if there is none.
+ * @param isAtOutcome whether the current caption is the summary of a recovery. The result may then
+ *   be at the current event, because that summary can share its event with the caption before it.
  */
 export function findPreviousBusyStop(branch: Branch, isAtOutcome: boolean): BusyPlace | null {
   const getSnapshot = (eventIndex: number): Snapshot => branch.snapshotAt(eventIndex) as Snapshot;
@@ -39,8 +43,8 @@ export function findPreviousBusyStop(branch: Branch, isAtOutcome: boolean): Busy
 }
 
 /**
- * The event from which to read the run again: just before an earlier request or fault, since the
- * stops after those do not depend on what came before.
+ * Returns the event from which to scan the run again for earlier pauses. It is just before an
+ * earlier request or fault, because the pauses after those do not depend on what came before.
  */
 function findStart({ trace, eventIndex: cursor }: Branch): number {
   const eventIndex = Math.max(0, cursor - MAX_EARLIER_EVENTS);

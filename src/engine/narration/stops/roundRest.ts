@@ -5,10 +5,10 @@ import { hasPart } from './milestones.ts';
 import { getStops } from './stops.ts';
 
 /**
- * The event at which to show a slot's round as finished: where its client has the answer, or
- * nothing is left to play. It is never later than the event before the next round, or before a
+ * Returns the event at which to show a slot's round as finished. This is where its client has the
+ * answer, or where nothing is left to play. It is always before the next round, and before any
  * later crash or repair.
- * @param step an event of the round
+ * @param step any event of the round
  */
 export function findRoundRest(branch: Branch, slot: number, step: number): number {
   const { trace, length, eventAt } = branch;

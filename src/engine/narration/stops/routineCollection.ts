@@ -14,18 +14,26 @@ import { getHighestMin, getLogProgress } from '../../snapshot/logMarkers.ts';
 import type { LagFollower } from './followLags.ts';
 import type { MilestonePart } from './milestoneParts.ts';
 
-/** Removes routine garbage collection from the parts of a group of simultaneous steps. */
+/**
+ * A function that removes routine garbage collection from the notable events (`parts`) of a group
+ * of simultaneous steps, so that it gets no caption.
+ */
 type CollectionFilter = (
   steps: readonly BranchStep[],
   parts: readonly MilestonePart[],
 ) => readonly MilestonePart[];
 
-/** The filter must be given the groups in order, since a script's coming faults are in no trace. */
+/**
+ * Creates a filter that keeps routine garbage collection from getting a caption. The filter must be
+ * called with the groups of steps in order, because that is how it learns of a script's upcoming
+ * faults, which are not in the trace yet.
+ */
 export function createCollectionFilter(trace: RunTrace, lags: LagFollower): CollectionFilter {
-  // A log that was set up is about something else, as a run with a fault is.
+  // A run that begins with a prepared log is not about garbage collection, just like a run with a
+  // fault.
   let firstFault = trace.preludeMessages ? 0 : (trace.actions[0] ?? Infinity);
 
-  /** Whether the simultaneous moves of one server's Min are news. */
+  /** Whether these simultaneous rises of one server's Min deserve a caption. */
   function isNews(moves: readonly MilestonePart[]): boolean {
     const { before, outcome, eventIndex } = (moves[0] as MilestonePart).step;
     const { step, slot: to = 0 } = moves.at(-1) as MilestonePart;
@@ -37,8 +45,8 @@ export function createCollectionFilter(trace: RunTrace, lags: LagFollower): Coll
     return listServers(before).some((server) => {
       const missed = lags.listLatestMissed(server);
       const applied = getLogProgress(step.after, server).applied ?? -1;
-      // Forgetting is news only once the server has applied every slot that it missed. Before that, a
-      // stop would interrupt its catch-up.
+      // Forgetting gets a caption only once the server has applied every slot that it missed.
+      // Before that, a stop would interrupt its catch-up.
       const hasCaughtUp = missed.every((slot) => slot <= applied);
       return hasCaughtUp && missed.filter((slot) => from <= slot && slot < to).length > 1;
     });

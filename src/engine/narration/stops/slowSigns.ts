@@ -4,13 +4,17 @@ import type { Micros } from '#simulator/time';
 import { findEnvelope } from '#simulator/world';
 import type { BranchStep } from '../../history/branch.ts';
 
-/** Two late heartbeats show that the gap between them has not grown. */
+/**
+ * How many late heartbeats, pings or pongs are played after a server is slowed down. Two are enough
+ * to show that the gap between them has not grown.
+ */
 const SHOWN_SIGNS = 2;
 
 /**
- * Returns a function that is given the groups of steps in order, and tells whether one of the first
- * heartbeats, pings or pongs arrives in it that a server has sent since it slowed down. They change
- * nothing, but a run that rested before them would show nothing slow.
+ * Creates a function that reports whether a group of steps delivers one of the first heartbeats,
+ * pings or pongs that a server has sent since it was slowed down. These messages change nothing,
+ * but if playback ended before them, the user would not see the slowdown. The function must be
+ * called with the groups in order.
  */
 export function createSlownessFinder(): (group: readonly BranchStep[]) => boolean {
   let slowed: { readonly nodes: readonly Address[]; readonly at: Micros } | null = null;

@@ -1,6 +1,12 @@
-/** A decoded state. On an actor system, these fields are the initial state. */
+/**
+ * A state of the system being model-checked, as plain values. In an {@link ActorSystem}, these
+ * fields hold the initial state.
+ */
 export interface SystemState<N, M, G> {
-  /** A node is identified by its index here, called its `place`. */
+  /**
+   * The state of each node. A node is identified by its index in this list, which is called its
+   * `place`.
+   */
   readonly nodes: readonly N[];
   /** Messages in flight: a multiset, delivered in any order. */
   readonly wires: readonly SystemEnvelope<M>[];
@@ -9,8 +15,9 @@ export interface SystemState<N, M, G> {
 }
 
 /**
- * The explorer's input: nodes that react to messages and make moves of their own. All data must be
- * plain JSON and all functions pure, because results are cached.
+ * The model checker's input: a set of nodes that react to messages and take spontaneous steps
+ * (moves), such as timing out. All data must be plain JSON and all functions must be pure, because
+ * their results are cached.
  */
 export interface ActorSystem<N, M, G = null> extends SystemState<N, M, G> {
   /**
@@ -24,7 +31,10 @@ export interface ActorSystem<N, M, G = null> extends SystemState<N, M, G> {
    * being in flight.
    */
   ignores?(place: number, node: N, from: number, message: M): boolean;
-  /** The moves a node can make without a message. Each must have a unique kind and name. */
+  /**
+   * Returns the steps that a node can take without receiving a message, such as a timeout or a
+   * crash. Each must have a unique kind and name.
+   */
   moves(place: number, node: N): readonly NodeMove[];
   move(place: number, node: N, move: NodeMove): NodeReaction<N, M>;
   /**
@@ -32,14 +42,18 @@ export interface ActorSystem<N, M, G = null> extends SystemState<N, M, G> {
    * are cut off, and the result reports it.
    */
   within?(place: number, node: N): boolean;
-  /** Updates the ghost state for a transition and reports any property it violates. */
+  /**
+   * Updates the history variables (`ghost`) for one node's step, and reports any property that the
+   * step violates.
+   */
   watch?(ghost: G, transition: NodeTransition<N, M>): GhostUpdate<G>;
   /** The property violated in this state, or null. */
   check?(nodes: readonly N[], ghost: G): string | null;
   goal?(nodes: readonly N[], ghost: G): boolean;
   /**
-   * The "sometimes" facts that hold in this state. Their absence reveals a search that passed only
-   * because nothing happened.
+   * Returns the names of the "sometimes" conditions that hold in this state, which are conditions
+   * that some run is expected to reach. If they never hold, the search may have passed only because
+   * nothing happened.
    */
   facts?(nodes: readonly N[], ghost: G): readonly string[];
 }
@@ -57,13 +71,16 @@ export interface SystemEnvelope<M> {
 export interface NodeReaction<N, M> {
   readonly node: N;
   readonly sent: readonly { readonly to: number; readonly message: M }[];
-  /** Passed through to {@link ActorSystem.watch}; the explorer ignores it. */
+  /**
+   * Extra data for {@link ActorSystem.watch}. The model checker passes it through without reading
+   * it.
+   */
   readonly extra?: unknown;
 }
 
 /**
- * Moves are limited per kind (see `SearchLimits`). Restarts are limited by the crashes that precede
- * them.
+ * The kinds of step that a node can take without receiving a message. `SearchLimits` limits how
+ * many of each kind a run may take, except restarts, which are limited by the crashes before them.
  */
 export type MoveKind = 'timeout' | 'crash' | 'restart' | 'call';
 
@@ -73,7 +90,8 @@ export interface NodeMove {
 }
 
 /**
- * One step of a path. The network drops and duplicates messages; all other steps happen at a node.
+ * One step of a path through the state space. The network loses and duplicates messages, and all
+ * other steps happen at a node.
  */
 export type SystemAction<M> =
   | ({ readonly type: 'deliver' | 'lose' | 'duplicate' } & SystemEnvelope<M>)
@@ -84,7 +102,7 @@ export interface NodeTransition<N, M> {
   readonly place: number;
   readonly before: N;
   readonly after: N;
-  /** A delivery or a move. */
+  /** What caused the step: the delivery of a message, or a spontaneous move such as a timeout. */
   readonly cause: SystemAction<M>;
   readonly sent: NodeReaction<N, M>['sent'];
   readonly extra: unknown;

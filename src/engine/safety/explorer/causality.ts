@@ -64,7 +64,10 @@ export function getReadingOrder(causes: readonly (readonly number[])[]): number[
   const placeInOrder = new Map<number, number>();
   const left = new Set(causes.keys());
 
-  /** Position of the step's latest cause; -1 if it has none. */
+  /**
+   * Returns the position, in the order so far, of the step's latest cause, or -1 if it has no
+   * cause.
+   */
   function freshness(step: number): number {
     return Math.max(-1, ...(causes[step] ?? []).map((cause) => placeInOrder.get(cause) as number));
   }

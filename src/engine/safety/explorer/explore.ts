@@ -8,8 +8,8 @@ import { createStateRow, type StateSpace } from './stateSpace.ts';
 
 export interface ActorSystemSearch<N, M, G> extends Search<SystemAction<M>> {
   /**
-   * The state a path ends in, for comparison with a kernel run. It excludes ignored messages. Null
-   * if the path is not possible.
+   * Returns the state in which a path ends, for comparison with a run of the simulator. The state
+   * excludes messages that can no longer have an effect. Returns null if the path is not possible.
    */
   getFinalState(path: readonly SystemAction<M>[]): SystemState<N, M, G> | null;
 }
@@ -38,8 +38,9 @@ export function createActorSystemSearch<N, M, G>(
 }
 
 /**
- * Keeps the original order if the reordered path gives a different result, which can happen when a
- * property spans several nodes.
+ * Reorders the path in a search result so that causally related steps are adjacent, which is easier
+ * to read. It keeps the original order if the reordered path gives a different result, which can
+ * happen when a property spans several nodes.
  */
 function reorderForReading<N, M, G>(
   system: ActorSystem<N, M, G>,

@@ -3,8 +3,9 @@ import { keyedHash } from '#lib/random';
 import type { Fingerprint } from './stateSpace.ts';
 
 /**
- * A state's fingerprint is the lane-wise sum of its parts' fingerprints, so it is independent of
- * envelope order and can be updated incrementally. The parts must be well mixed: with a plain
+ * Returns the fingerprint of one part of a state. A state's fingerprint is the sum of its parts'
+ * fingerprints, with each 32-bit half summed separately, so it does not depend on the order of
+ * messages and can be updated incrementally. The parts must be well mixed, because with a plain
  * digest, differences between similar texts could cancel out.
  */
 export function partFingerprint(kind: string, text: string): Fingerprint {
@@ -23,7 +24,10 @@ function mixed({ high, low }: Digest): Fingerprint {
   return { high: keyedHash(1, high, low) | 0, low: keyedHash(2, low, high) | 0 };
 }
 
-/** The all-zero fingerprint is reserved for empty entries of the visited set. */
+/**
+ * Replaces the all-zero fingerprint with a nonzero one, because zero marks an empty entry in the
+ * visited set.
+ */
 export function ensureNonZero({ high, low }: Fingerprint): Fingerprint {
   return { high, low: (high | low) === 0 ? 1 : low };
 }

@@ -1,23 +1,29 @@
 import type { BudgetKind } from './stateSpace.ts';
 
 /**
- * Fault limits are part of the model: each fault is counted in the state, so fewer faults mean
- * fewer states. The other limits stop or trim the search.
+ * The limits of a model-checking search. The fault limits are part of the model: each fault is
+ * counted in the state, so fewer faults mean fewer states. The other limits stop or trim the
+ * search.
  */
 export interface SearchLimits {
-  /** BFS levels, counting the initial states as level 1. Default: unlimited. */
+  /**
+   * The maximum number of BFS levels, counting the initial states as level 1. Default: unlimited.
+   */
   readonly depth?: number;
-  /** Distinct states. Default: {@link DEFAULT_MAX_STATES}. */
+  /** The maximum number of distinct states. Default: {@link DEFAULT_MAX_STATES}. */
   readonly states?: number;
-  /** Default: unlimited. */
+  /** The maximum duration of the search. Default: unlimited. */
   readonly seconds?: number;
-  /** Memory for all tables. Default: {@link DEFAULT_MAX_BYTES}. */
+  /** The maximum memory for all of the search's tables. Default: {@link DEFAULT_MAX_BYTES}. */
   readonly bytes?: number;
-  /** Fault limits default to 0. */
+  /** The maximum number of crashes in one run. This, `losses` and `duplications` default to 0. */
   readonly crashes?: number;
   readonly losses?: number;
   readonly duplications?: number;
-  /** These default to unlimited, and are then bounded by the system itself or by `within`. */
+  /**
+   * The maximum number of timeouts in one run. This and `calls` default to unlimited, and are then
+   * bounded only by the system itself or by its `within` function.
+   */
   readonly timeouts?: number;
   readonly calls?: number;
 }

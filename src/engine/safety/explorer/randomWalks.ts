@@ -19,7 +19,10 @@ export interface WalkOptions {
  * others. This finds bugs that need one very late message.
  */
 export interface RandomWalks {
-  /** Takes one step. Returns false when finished. */
+  /**
+   * Takes one step of the current random walk. Returns false when all walks have finished, or one
+   * has found a violation or goal.
+   */
   advance(): boolean;
   end(): void;
   readonly hit: SearchHit | null;
@@ -29,8 +32,8 @@ export interface RandomWalks {
 
 const DEFAULT_LENGTH = 200;
 /**
- * Maximum per walk. Some walks get none, because a change would spoil a walk that only needs its
- * initial priorities.
+ * The maximum number of times in one random walk that the highest-priority step is demoted. Some
+ * walks get no demotion, because one would spoil a walk that needs only its initial priorities.
  */
 const PRIORITY_CHANGES = 3;
 
@@ -49,7 +52,10 @@ export function createRandomWalks<A>(
   let isWalking = false;
   let isOver = false;
   let root = 0;
-  /** Estimates the walk length, for placing priority changes. */
+  /**
+   * The length of the longest walk so far. It serves as an estimate of a walk's length when
+   * choosing where to change priorities.
+   */
   let longestSoFar = 1;
   let changes: readonly number[] = [];
   let demoted = new Map<number, number>();
@@ -68,7 +74,7 @@ export function createRandomWalks<A>(
     checkState();
   }
 
-  /** Checks the state in `row` and ends the walk on a hit. */
+  /** Checks the state in `row`, and ends the search if it violates a property or is a goal. */
   function checkState(): void {
     const id = space.check(row);
     if (id === 0) return;

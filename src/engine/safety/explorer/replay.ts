@@ -42,7 +42,10 @@ export function replayPath<A>(space: StateSpace<A>, path: readonly A[], row: Sta
   return true;
 }
 
-/** Applies a step from the latest listing of `row`, in place. */
+/**
+ * Applies a step to the state in `row`, in place. `step` is an index into the list most recently
+ * returned by `space.list(row)`.
+ */
 function advance<A>(space: StateSpace<A>, row: StateRow, step: number, spare: StateRow): void {
   space.take(row, step, spare);
   const { ids, length } = row;

@@ -14,13 +14,13 @@ import { createSweep, type SearchHit, type SearchOrder } from './sweep.ts';
 export interface SearchOptions {
   readonly limits?: SearchLimits;
   /**
-   * `breadth` (the default) finds shortest paths. `depth` visits the same states in a different
-   * order.
+   * The order of the exhaustive search. `breadth` (the default) finds shortest paths. `depth`
+   * visits the same states in a different order.
    */
   readonly order?: SearchOrder;
-  /** Random walks to run before the sweep. Default: none. */
+  /** The random walks to run before the exhaustive search. Default: none. */
   readonly walks?: WalkOptions;
-  /** After a walk finds a path, keep sweeping for a shorter one. */
+  /** Whether to run the exhaustive search for a shorter path after a random walk has found one. */
   readonly shortest?: boolean;
   /** A clock in milliseconds, with any origin. */
   readonly now: () => number;
@@ -45,7 +45,7 @@ export interface SearchSlice {
   readonly expansions?: number;
 }
 
-/** Expansions between clock checks. */
+/** How many states are expanded between two checks of the clock. */
 const CLOCK_CHECK_INTERVAL = 8;
 
 export function createSearch<A>(space: StateSpace<A>, options: SearchOptions): Search<A> {
@@ -104,15 +104,19 @@ export function createSearch<A>(space: StateSpace<A>, options: SearchOptions): S
     phase = 'sweep';
   }
 
-  /** True if a breadth-first sweep found the path or found nothing shorter. */
+  /**
+   * Whether the best path is known to be the shortest, because a breadth-first search either found
+   * it or found nothing shorter.
+   */
   function isShortest(): boolean {
     if (best === null || order !== 'breadth') return false;
     return sweep.hit !== null || (options.shortest === true && sweep.isDone);
   }
 
   /**
-   * A depth-first sweep may first reach a state at the depth limit and never expand it, although a
-   * shorter path to it exists.
+   * Whether all states within the bounds were visited. This is false for a depth-first search that
+   * hit the depth limit, because it may first reach a state at that limit and never expand it,
+   * although a shorter path to the state exists.
    */
   function isComplete(): boolean {
     return sweep.isDone && (order === 'breadth' || !sweep.bounds.has('depth'));

@@ -15,7 +15,7 @@ export interface Shrinker {
 export function createShrinker<A>(space: StateSpace<A>, found: SearchHit): Shrinker {
   let hit = found;
   let size = Math.max(1, found.codes.length >> 1);
-  /** End of the chunk to remove; moves from the end of the path to its start. */
+  /** The end index of the next chunk to remove. It moves from the end of the path to its start. */
   let end = found.codes.length;
   let hasShrunk = false;
 

@@ -7,19 +7,28 @@ export interface StateSpace<A> {
   readonly roots: number;
   /** Writes the initial state with this index. */
   root(index: number, out: StateRow): void;
-  /** All enabled steps. The next call overwrites the list. */
+  /** Returns all steps that are enabled in a state. The next call overwrites the list. */
   list(row: StateRow): StepList;
-  /** Writes the successor for a step of the latest list, which must have been made for `row`. */
+  /**
+   * Writes to `out` the state that follows `row` after a step. `step` is an index into the latest
+   * result of `list`, which must have been called with `row`.
+   */
   take(row: StateRow, step: number, out: StateRow): void;
   fingerprint(row: StateRow): Fingerprint;
-  /** Returns the id of the state's {@link verdict}; 0 is the empty verdict. */
+  /**
+   * Checks a state for violations and goals, and returns an id to pass to {@link verdict}. The id 0
+   * means that there is nothing to report.
+   */
   check(row: StateRow): number;
   verdict(id: number): StateVerdict;
-  /** The property for an id in {@link StepList.broken}. */
+  /** Returns the name of the violated property for an id in {@link StepList.broken}. */
   property(id: number): string;
-  /** Decodes a step. */
+  /** Converts a step's integer code back into an action. */
   action(code: number): A;
-  /** Encodes a step; -1 if it has not been enabled in any state so far. */
+  /**
+   * Converts an action into its integer code. Returns -1 if the action has not been enabled in any
+   * state so far.
+   */
   code(action: A): number;
   /** The model bounds that have cut off steps so far. */
   readonly cuts: ReadonlySet<ModelBound>;
@@ -28,7 +37,7 @@ export interface StateSpace<A> {
   readonly coverage: SpaceCoverage;
 }
 
-/** A kind's index here is its numeric code. */
+/** The kinds of step that a search can take. A kind's index in this list is its numeric code. */
 export const STEP_KINDS = [
   'deliver',
   'lose',
@@ -44,7 +53,10 @@ export type StepKind = (typeof STEP_KINDS)[number];
 const KIND_BITS = 3;
 export const STEP_KIND_MASK = (1 << KIND_BITS) - 1;
 
-/** Packs a kind with an envelope id, move id or successor index. */
+/**
+ * Packs a step's kind and id into one integer. The id identifies a message, a move or a successor,
+ * depending on the kind.
+ */
 export function encodeStep(kind: StepKind, id: number): number {
   return (id << KIND_BITS) | STEP_KINDS.indexOf(kind);
 }
@@ -58,7 +70,8 @@ export function getStepId(code: number): number {
 }
 
 /**
- * A bound of the model rather than of the search: a limit on node states (`within`) or a budget.
+ * A bound of the model rather than of the search: either the limit on node states (`within`), or
+ * the maximum number of steps of one kind, such as crashes.
  */
 export type ModelBound = 'within' | BudgetKind;
 export type BudgetKind = 'crashes' | 'losses' | 'duplications' | 'timeouts' | 'calls';
@@ -73,13 +86,16 @@ export function createStateRow(): StateRow {
   return { ids: new Uint32Array(64), length: 0 };
 }
 
-/** Discards the contents if the buffer has to grow. */
+/** Sets the length of a state buffer. If the buffer has to grow, its contents are discarded. */
 export function setRowLength(row: StateRow, length: number): void {
   if (row.ids.length < length) row.ids = new Uint32Array(2 * length);
   row.length = length;
 }
 
-/** A 64-bit fingerprint: two 32-bit lanes, as signed integers. Never both 0. */
+/**
+ * A 64-bit fingerprint, stored as two signed 32-bit halves. A state's fingerprint never has both
+ * halves 0.
+ */
 export interface Fingerprint {
   readonly high: number;
   readonly low: number;
@@ -89,7 +105,9 @@ export interface Fingerprint {
 export interface StepList {
   count: number;
   codes: Int32Array;
-  /** Fingerprint of the successor state. */
+  /**
+   * For each step, the high half of the successor state's fingerprint. `lows` has the low halves.
+   */
   highs: Int32Array;
   lows: Int32Array;
   /** Id of the property the step violates (see {@link StateSpace.property}), or 0. */
@@ -109,9 +127,15 @@ export const EMPTY_VERDICT: StateVerdict = {
 };
 
 export interface SpaceCoverage {
-  /** Handler invocations so far, one per node state and message or move. 0 for a row model. */
+  /**
+   * The number of handler invocations so far, which is one for each pair of a node state and a
+   * message or move. It is 0 for a `RowModel`, which has no handlers.
+   */
   readonly handlerCalls: number;
-  /** Numbers of distinct node states, envelopes and ghost states seen. */
+  /**
+   * The number of distinct node states seen. `wires` counts the distinct messages, and `ghosts` the
+   * distinct values of the history variables.
+   */
   readonly nodes: number;
   readonly wires: number;
   readonly ghosts: number;

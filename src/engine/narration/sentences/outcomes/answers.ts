@@ -64,14 +64,14 @@ export function describeRetry(scope: OutcomeScope): Sentence {
 const describeResult = ({ result }: ClerkCall): string =>
   result === null ? 'found nothing' : `returned ${formatShortValue(result)}`;
 
-/** A clause on a Get that has returned, such as "C1’s Get returned x". */
+/** Returns a clause that gives the result of a Get, such as "C1’s Get returned x". */
 export const describeGet = (call: ClerkCall): string =>
   `${formatAddress(call.clerk)}’s Get ${describeResult(call)}`;
 
 /**
- * Says what the latest Get among the scope's requests returned. A Get that was answered before a
- * catch-up ended is left out, since it would seem to have waited for the catch-up. After a fault, a
- * Get is also left out unless it was the last request to end.
+ * Returns the closing-caption sentence that gives the result of the latest Get. A Get that was
+ * answered before a server finished catching up is left out, because it would seem to have waited
+ * for that. After a fault, a Get is also left out unless it was the last request to end.
  */
 export function describeGetResult(scope: OutcomeScope): Sentence {
   const { snapshot, requests, catchUps, actions } = scope;
@@ -90,13 +90,14 @@ export function describeGetResult(scope: OutcomeScope): Sentence {
   const { choice } = request;
   if (!choice) return cite(describeGet(get), evidence);
   const subject = `${formatAddress(get.clerk)}’s Get`;
-  // Beside an obstacle, the bare result would suggest that a read needs no majority.
+  // Next to a notice that no majority is available, the bare result would suggest that a read needs
+  // no majority.
   if (findObstacleClause(snapshot)) {
     const atChoice = scope.records.snapshotAt(choice.eventIndex);
     if (!atChoice || findObstacleClause(atChoice)) return null;
     return cite(phrase`${subject} was chosen earlier, and ${describeResult(get)}`, evidence);
   }
-  // Beside a later write, it would suggest that the write was lost.
+  // Next to a later write, the bare result would suggest that the write was lost.
   const hasLaterRequest = requests.some((one) => one.choice && one.choice.slot > choice.slot);
   const place = hasLaterRequest ? ', earlier in the log,' : '';
   return cite(`${subject}${place} ${describeResult(get)}`, evidence);
@@ -111,7 +112,10 @@ export function describeWaitingClients({ snapshot }: OutcomeScope): Sentence {
     : null;
 }
 
-/** Says what is chosen in the slot of a value that was proposed directly at a server. */
+/**
+ * If a value was proposed directly at a server, returns the closing-caption sentence that says what
+ * is chosen in its slot.
+ */
 export function describeProposalResult(scope: OutcomeScope): Sentence {
   const { request, snapshot } = scope;
   if (!request || request.attempts.length > 0) return null;
@@ -148,9 +152,9 @@ export const describeAnswer = (scope: OutcomeScope): Sentence =>
   describeAnswerTo(scope, scope.request);
 
 /**
- * Says who answered the latest of several requests, unless the closing caption's `first` sentence
- * is about that request or its client. Playback does not pause at that answer, so no other caption
- * would mention it.
+ * Returns a sentence that says who answered the latest of several requests, unless the closing
+ * caption's `first` sentence is already about that request or its client. Playback does not pause
+ * at that answer, so no other caption would mention it.
  */
 export function describeLatestAnswer(scope: OutcomeScope, first?: Statement): Sentence {
   const { requests, actions, catchUps, trace } = scope;
@@ -183,7 +187,10 @@ function describeAnswerTo({ snapshot }: OutcomeScope, request: RequestRoute | un
   );
 }
 
-/** A remark that a leader has skipped phase 1. Null in its ballot's first slot, where nothing is saved yet, and under a bug. */
+/**
+ * Returns a remark that a leader skipped phase 1 for the request. Returns null for the first slot
+ * of the leader's ballot, which did need a phase 1, and if a bug is enabled.
+ */
 export function describeBallotReuse(scope: OutcomeScope): string | null {
   const { snapshot, request, trace, eventIndex, hasBug } = scope;
   if (hasBug || !request?.choice || !getProtocol(snapshot.protocol).hasLeader) return null;

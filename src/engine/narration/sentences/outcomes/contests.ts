@@ -21,8 +21,8 @@ import { describeHigherVote } from '../factWords.ts';
 import { inSlotIfSeveral, type Sentence } from './names.ts';
 
 /**
- * The competing ballots that the closing caption is about, if a value has been chosen in their
- * slot. Null after a change of leader, since leaders compete in elections instead.
+ * Returns the competing ballots that the closing caption is about, if a value has been chosen in
+ * their slot. Returns null after a change of leader, because leaders compete in elections instead.
  */
 function findRivalry(scope: OutcomeScope): Contest | null {
   const { hasOverlap, contestedSlot } = findConcurrency(scope);

@@ -21,21 +21,30 @@ const COUNTS_COPIES = 'count-replies';
 const isPromiseOrVote = ({ message }: TracedMessage): boolean =>
   ['promise', 'accepted'].includes(getMessageCategory(message));
 
-/** What came of the copy, if the user's last action duplicated a message. */
+/**
+ * If the user's last action duplicated a message, returns the closing-caption sentence that says
+ * what effect the duplicate had.
+ */
 export function describeUsersCopy(scope: OutcomeScope): Sentence {
   const action = scope.actions.at(-1);
   if (action?.event.type !== 'duplicate' || !action.message) return null;
   return describeArrivals(scope, action.message);
 }
 
-/** What came of the first promise or vote that the user's network conditions have duplicated. */
+/**
+ * If the network conditions that the user set have duplicated a promise or a vote, returns the
+ * closing-caption sentence that says what effect the first such duplicate had.
+ */
 export function describeNetworksCopy(scope: OutcomeScope): Sentence {
   if (!isUnscripted(scope.run.scenario)) return null;
   const copy = scope.request?.round?.messages.find((one) => isCopy(one) && isPromiseOrVote(one));
   return copy ? describeArrivals(scope, copy) : null;
 }
 
-/** Null unless the message and at least one copy of it have arrived. */
+/**
+ * Returns a sentence saying that a server received a message more than once, and what effect that
+ * had. Returns null unless the message and at least one duplicate of it have arrived.
+ */
 function describeArrivals(scope: OutcomeScope, traced: TracedMessage): Sentence {
   const { trace, eventIndex } = scope;
   const { from, to, message } = traced;
@@ -56,7 +65,10 @@ function describeArrivals(scope: OutcomeScope, traced: TracedMessage): Sentence 
   });
 }
 
-/** A clause on what the receiver made of a copy. Null if there is nothing to tell. */
+/**
+ * Returns a clause that says how the receiver handled a duplicate, such as "but it counts only
+ * once". Returns null if there is nothing to report.
+ */
 function describeEffect(scope: OutcomeScope, copy: TracedMessage): Phrase | null {
   const { message } = copy;
   if (isPromiseOrVote(copy))

@@ -8,12 +8,16 @@ import { cite } from '../../facts/evidence.ts';
 import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
 import type { Sentence } from './names.ts';
 
-/** A slot that is never decided, so that a look-ahead for it runs to its end. */
+/**
+ * A slot that is never decided. Simulating ahead until this slot is decided therefore runs for as
+ * long as the simulation allows.
+ */
 const UNUSED_SLOT = Number.MAX_SAFE_INTEGER;
 
 /**
- * Says that servers go on deposing each other, after simulating the run's future. That happens
- * when each of them reaches a majority, but not the other, whose heartbeats it therefore misses.
+ * Returns the closing-caption sentence saying that servers keep deposing each other, if a
+ * simulation of the run's future shows that. It happens when two servers each reach a majority but
+ * not each other, so that each misses the other's heartbeats.
  */
 export function describeEndlessElections({ run, snapshot, hasBug }: OutcomeScope): Sentence {
   const { world, protocol } = snapshot;

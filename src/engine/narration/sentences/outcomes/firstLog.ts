@@ -11,7 +11,10 @@ import { cite } from '../../facts/evidence.ts';
 import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
 import { nameSlots, type Sentence } from './names.ts';
 
-/** Says which accepted values of the log that was set up have since been decided. Null once the user has sent a request. */
+/**
+ * For a run that began with a prepared log, returns a sentence that says which of the initially
+ * accepted values have since been decided. Returns null once the user has sent a request.
+ */
 export function describeKeptVotes(scope: OutcomeScope): Sentence {
   const { run, requests, decisions } = scope;
   if (!run.scenario.prelude || requests.length > 0) return null;
@@ -32,7 +35,10 @@ export function describeKeptVotes(scope: OutcomeScope): Sentence {
   );
 }
 
-/** Says that the run's election found nothing in the log to propose. */
+/**
+ * For a run that began with a prepared log, returns a sentence saying that the elected leader found
+ * no slot that it had to finish.
+ */
 export function describeIdleElection(scope: OutcomeScope): Sentence {
   const { run, trace, eventIndex, requests, actions, events, snapshot } = scope;
   const election = events.findLast(({ kind }) => kind === 'lead');

@@ -29,7 +29,10 @@ const listServerNames = (messages: readonly TracedMessage[]): string =>
 
 const getSlot = ({ message }: TracedMessage): number | undefined => getMessageSlots(message)?.[0];
 
-/** The evidence for a sentence on a late message: that message, and the reply to it. */
+/**
+ * Returns what a sentence about a late message refers to: its receiver, its slot, the message
+ * itself and the reply to it.
+ */
 const getArrivalEvidence = (late: TracedMessage, reply?: TracedMessage): Evidence => ({
   server: isClerk(late.to) ? null : late.to,
   slot: getSlot(late) ?? null,
@@ -37,8 +40,9 @@ const getArrivalEvidence = (late: TracedMessage, reply?: TracedMessage): Evidenc
 });
 
 /**
- * The last released message that passes the test, with those of the same ballot and slot. Empty
- * under a bug, when late messages may count.
+ * Among the messages that the user held back and released, returns the last that passes `isLate`,
+ * together with the others of the same ballot and slot. Returns none if a bug is enabled, because a
+ * server may then act on late messages.
  */
 function listLate(
   scope: OutcomeScope,
@@ -92,7 +96,10 @@ export function describeLatePromises(scope: OutcomeScope): Sentence {
   );
 }
 
-/** What the receiver did, if the user's last action released a message after the requests had ended. */
+/**
+ * If the user's last action released a held message after the requests had ended, returns the
+ * closing-caption sentence that says what its receiver did.
+ */
 export function describeRelease(scope: OutcomeScope): Sentence {
   const { actions, records, eventIndex, hasBug, requests } = scope;
   const releasedAt = actions.at(-1)?.eventIndex ?? 0;

@@ -6,7 +6,7 @@ import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
 import { formatMs } from '../timeoutWords.ts';
 import type { Sentence } from './names.ts';
 
-/** The most events that are read to find who had the lease. */
+/** The maximum number of events that are searched to find which server had the lease. */
 const MAX_SCANNED = 1000;
 
 interface LeaseChange {
@@ -15,7 +15,10 @@ interface LeaseChange {
   readonly kind: 'gained' | 'ranOut';
 }
 
-/** The recent events at which a server got the lease or its own clock ended it, the latest first. */
+/**
+ * Yields the recent events at which a server gained the lease, or at which its lease expired by its
+ * own clock, starting with the latest.
+ */
 function* listLeaseChanges({ records, eventIndex: last }: OutcomeScope): Generator<LeaseChange> {
   for (let eventIndex = last; eventIndex > Math.max(0, last - MAX_SCANNED); eventIndex--) {
     const { node: server, explanations = [] } = records.recordAt(eventIndex) ?? {};
@@ -26,7 +29,10 @@ function* listLeaseChanges({ records, eventIndex: last }: OutcomeScope): Generat
   }
 }
 
-/** Says that the lease of a holder that is cut off had run out before another server got one. */
+/**
+ * Returns the closing-caption sentence saying that a partitioned server's lease had expired before
+ * another server gained one.
+ */
 export function describeLeaseEnd(scope: OutcomeScope): Sentence {
   const { run, snapshot, since } = scope;
   const { protocol, world } = snapshot;

@@ -14,8 +14,9 @@ import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
 import { hasOrHave, type Sentence } from './names.ts';
 
 /**
- * Says what the round of the latest Start has done for its caller's Min, once the user has called
- * Done somewhere. Done values travel only on a round's messages, so this is when Min can move.
+ * Returns a sentence that says how the round begun by the latest call of Start affected the calling
+ * server's Min. It applies once the user has called Done on some server. Done values travel only on
+ * a round's messages, so a round is when Min can move.
  */
 export function describeMinAfterStart(scope: OutcomeScope): Sentence {
   const { snapshot, records, decisions, hasBug, run } = scope;
@@ -46,7 +47,10 @@ export function describeMinAfterStart(scope: OutcomeScope): Sentence {
   );
 }
 
-/** Says who has decided the value of the latest round. Without a client, no reply ends that round. */
+/**
+ * In a run about the Paxos library, returns a sentence that says which servers have decided the
+ * value of the latest round. Such a run has no client, so there is no reply to report instead.
+ */
 export function describeDecidedStart({ snapshot, decisions, run }: OutcomeScope): Sentence {
   const decision = decisions.at(-1);
   if (!decision || !isAboutLibrary(run.scenario)) return null;

@@ -14,8 +14,9 @@ import { nameMessage } from '../faultWords.ts';
 import type { Sentence } from './names.ts';
 
 /**
- * In a puzzle whose goal names a server's Min, says which message moved that Min, or else why it is
- * no higher. Null while that server is down or a client waits, which is then the greater news.
+ * In a puzzle whose goal is about a server's Min, returns a sentence that says which message raised
+ * that Min, or else why it is not higher. Returns null while that server is down or a client is
+ * waiting, because those are more important to report.
  */
 export function describeMinGoal(scope: OutcomeScope): Sentence {
   const { snapshot, run, trace, eventIndex, hasBug } = scope;

@@ -9,8 +9,8 @@ import type { OutcomeScope, Takeover } from '../../facts/focus/outcomeScope.ts';
 import { formatSlots } from '../factWords.ts';
 
 /**
- * A sentence of a run's closing caption, still without its capital and full stop, with the server,
- * slot and messages that it refers to. Null if it does not apply.
+ * A sentence for a run's closing caption, with the server, slot and messages that it refers to. It
+ * is not yet capitalized and has no full stop. Null means that the sentence does not apply.
  */
 export type Sentence = Statement | null;
 
@@ -20,7 +20,10 @@ export const nameSlots = (
 ): PhraseOrString =>
   toPhrase(formatSlots(sort(new Set(slots)), getProtocolLabels(snapshot.protocol)));
 
-/** " in instance 2", or nothing while the log has only one slot. */
+/**
+ * Returns the words that name a slot in a sentence, such as " in instance 2". Returns an empty
+ * string while the log has only one slot.
+ */
 export function inSlotIfSeveral(scope: OutcomeScope, slot: number | undefined): PhraseOrString {
   const { snapshot } = scope;
   const hasSeveral = getHighestSlot(snapshot) > getProtocol(snapshot.protocol).first;

@@ -45,7 +45,10 @@ export function describeReadiness({ snapshot, actions }: OutcomeScope): Statemen
   return cite(`${formatServers(connected)} can still reach a majority`, { server: crashed });
 }
 
-/** Says that a server in a minority has begun a round or an election since the requests ended. */
+/**
+ * Returns the closing-caption sentence saying that a server that cannot reach a majority has begun
+ * a round or an election since the requests ended.
+ */
 export function describeVainAttempt(scope: OutcomeScope): Sentence {
   const { snapshot, trace, since, eventIndex, requests } = scope;
   const { world } = snapshot;
@@ -77,7 +80,10 @@ export function describeVainAttempt(scope: OutcomeScope): Sentence {
   );
 }
 
-/** Names the candidates whose elections are still open where the run rests, as when their prepares are lost. */
+/**
+ * Returns the closing-caption sentence that names the candidates whose elections are unfinished
+ * when the run becomes idle, for example because their prepares were lost.
+ */
 export function describeOpenElections({ snapshot, requests }: OutcomeScope): Sentence {
   const { hasLeader, first } = getProtocol(snapshot.protocol);
   if (!hasLeader || requests.some(({ endedAt }) => Number.isFinite(endedAt))) return null;
@@ -97,7 +103,10 @@ const listIdleClients = ({ clerks, delivery }: ClusterWorld): readonly Address[]
     ? clerks.filter(({ state }) => state && !state.context.operation).map(({ address }) => address)
     : [];
 
-/** Says that no request would be answered, after simulating one at each idle client. Null if one would be, or if no client is idle. */
+/**
+ * Simulates a request from each idle client, and returns a sentence saying that no request would be
+ * answered. Returns null if one would be answered, or if no client is idle.
+ */
 export function describeStall({ run, snapshot, request }: OutcomeScope): Sentence {
   const { world } = snapshot;
   // Crashes alone never stall a majority.
@@ -127,7 +136,10 @@ export function describeStall({ run, snapshot, request }: OutcomeScope): Sentenc
   return cite(phrase`no request would be answered${cause}`, { server: disruptor ?? null });
 }
 
-/** Whether the server is a candidate for leader or, without leaders, has a proposal open. */
+/**
+ * Whether the server is a candidate for leader or, in a protocol without leaders, has a proposal in
+ * progress.
+ */
 function isTrying(world: ClusterWorld, server: Address): boolean {
   const state = isUp(world, server) ? getServerState(world, server) : null;
   const campaign = state && getProtocolOf(state).getCampaign(state);

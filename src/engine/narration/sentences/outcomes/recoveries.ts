@@ -50,7 +50,11 @@ export function describeTakeover(scope: OutcomeScope): Sentence {
   );
 }
 
-/** Says why a server that was behind leads after a repair, although the others had a leader. */
+/**
+ * Returns the closing-caption sentence that explains why a server that was cut off became leader
+ * after the repair, although the others had a leader. It timed out while cut off, and came back
+ * with a higher ballot.
+ */
 export function describeReturningCandidate(scope: OutcomeScope): Sentence {
   const { takeover, snapshot, trace } = scope;
   if (!takeover || takeover.leader !== findConnectedLeader(snapshot)) return null;
@@ -78,7 +82,10 @@ export function describeNewLeader({ takeover, snapshot }: OutcomeScope): Sentenc
     : null;
 }
 
-/** Names the leader that has replaced the one of the outcome's first sentence. */
+/**
+ * If the leader that the closing caption's first sentence names has since been replaced, returns a
+ * sentence that names the current leader.
+ */
 export function describeLaterLeader({ takeover, snapshot, events }: OutcomeScope): Sentence {
   const leader = findConnectedLeader(snapshot);
   if (!takeover || leader === undefined || leader === takeover.leader) return null;
@@ -92,9 +99,9 @@ export function describeLaterLeader({ takeover, snapshot, events }: OutcomeScope
 }
 
 /**
- * Says who won a leader election that no fault or repair caused, as after lost heartbeats. It
- * applies if the election came after the last request ended, or has left two servers believing that
- * they lead.
+ * Returns a sentence that says who won a leader election that no fault or repair caused, such as
+ * one after lost heartbeats. It applies if the election came after the last request ended, or has
+ * left two servers believing that they lead.
  */
 export function describeLatestElection(scope: OutcomeScope): Sentence {
   const { takeover, events, requests, snapshot, trace } = scope;
@@ -112,7 +119,8 @@ export function describeLatestElection(scope: OutcomeScope): Sentence {
 }
 
 /**
- * A second server that believes that it leads. A cut-off leader hears nothing, and in PMMC a leader finds out only
+ * Returns the closing-caption sentence saying that a second server still believes that it leads.
+ * This happens because a partitioned leader hears nothing, and because a PMMC leader finds out only
  * when it next proposes.
  */
 export function describeDeposedLeader(scope: OutcomeScope): Sentence {
@@ -131,7 +139,10 @@ export function describeDeposedLeader(scope: OutcomeScope): Sentence {
   return cite(`${formatAddress(deposed)} ${belief}${limit}`, { server: deposed });
 }
 
-/** Both servers that believe that they lead, for an outcome whose first sentence names neither. */
+/**
+ * If two servers believe that they lead, returns a sentence that names both. It is for a closing
+ * caption whose first sentence names neither.
+ */
 export function describeRivalLeaders({ snapshot }: OutcomeScope): Sentence {
   const leader = findConnectedLeader(snapshot);
   const deposed = getLeaders(snapshot.world).find((one) => one !== leader);
@@ -143,9 +154,9 @@ export function describeRivalLeaders({ snapshot }: OutcomeScope): Sentence {
 }
 
 /**
- * Describes the catch-up of a server that the user has brought back. Null if the server missed only
- * one slot and that slot was first decided within the scope, since a sentence on that decision says
- * more.
+ * Returns the closing-caption sentence on how a server caught up after the user brought it back.
+ * Returns null if the server missed only one slot and that slot was first decided in the part of
+ * the run that the caption covers, because a sentence about that decision says more.
  */
 export function describeReturn(scope: OutcomeScope): Sentence {
   const { actions, decisions } = scope;
@@ -231,8 +242,8 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
 }
 
 /**
- * Names where a server learned what it missed: " from S2" for decisions, " from S2’s promises" for
- * votes, or nothing without a single source.
+ * Returns the words for where a server learned the slots that it missed: " from S2" for decisions,
+ * or " from S2’s promises" for votes. Returns an empty string if there was no single source.
  */
 function nameOrigin({ kind, server }: CatchUpSource, missed: readonly number[]): string {
   if (server === null) return '';
@@ -242,9 +253,9 @@ function nameOrigin({ kind, server }: CatchUpSource, missed: readonly number[]):
 }
 
 /**
- * A phrase on how a server caught up, such as " from S2" or " in a round of its own, from S2’s
- * promise,", for the middle of a sentence. Promises alone decide nothing, so they are named only
- * together with the rounds.
+ * Returns the words for how a server caught up, to go in the middle of a sentence. Examples are "
+ * from S2" and " in a round of its own, from S2’s promise,". Promises alone decide nothing, so they
+ * are mentioned only together with the rounds.
  */
 function nameMeans(source: CatchUpSource, missed: readonly number[]): string {
   const origin = nameOrigin(source, missed);
@@ -252,7 +263,10 @@ function nameMeans(source: CatchUpSource, missed: readonly number[]): string {
   return ` in ${missed.length === 1 ? 'a round' : 'rounds'} of its own${origin && `,${origin},`}`;
 }
 
-/** A clause on how a server got the values that it had missed. Null if there is nothing to add. */
+/**
+ * Returns a clause that says how a server got the values that it had missed, or null if there is
+ * nothing to add.
+ */
 function describeLearning(
   { snapshot }: OutcomeScope,
   { missed }: CatchUp,
@@ -269,7 +283,10 @@ function describeLearning(
   return phrase`it ran a round of its own, and adopted ${nameValue(value)}${origin}`;
 }
 
-/** Whether the server has learned several slots by rounds of its own, each of which began with a no-op and adopted a value. */
+/**
+ * Whether a lagging server learned several slots by running its own rounds, in each of which it set
+ * out to propose a no-op and then adopted another value.
+ */
 function hasProposedNoOps(
   { trace }: OutcomeScope,
   { server, since, until, decisions }: CatchUp,
@@ -323,7 +340,10 @@ export function describeStepDown(scope: OutcomeScope): Sentence {
   });
 }
 
-/** Says that the user's latest action has brought a server back without its disk, which explains whatever that server lacks. */
+/**
+ * If the user's latest action restarted a server with an empty disk, returns a sentence that says
+ * so. This explains any state that the server lacks.
+ */
 export function describeEmptyRestart({ actions, events }: OutcomeScope): Sentence {
   const restart = events.findLast(
     (one) => one.kind === 'restart' && one.eventIndex === actions.at(-1)?.eventIndex,
@@ -342,7 +362,11 @@ export function describeLostDisk({ snapshot }: Pick<OutcomeScope, 'snapshot'>): 
   return null;
 }
 
-/** The running servers that lack decisions. Null if all of them are cut off, since it is plain that those fall behind. */
+/**
+ * Returns the closing-caption sentence that names the running servers that still lack decisions.
+ * Returns null if all of them are cut off from a majority, because it is obvious that such servers
+ * fall behind.
+ */
 export function describeLags(scope: OutcomeScope): Sentence {
   const { snapshot } = scope;
   // After an early Done, a server can forget a slot that it never learned. It then no longer waits for that slot.
@@ -368,7 +392,10 @@ export function describeLags(scope: OutcomeScope): Sentence {
   );
 }
 
-/** A clause on what would make lagging servers catch up. Empty if one of them is trying to already. */
+/**
+ * Returns a clause that says what lagging servers are waiting for in order to catch up. Returns an
+ * empty string if one of them is already trying to catch up.
+ */
 function describeWait(snapshot: Snapshot, servers: readonly Address[]): PhraseOrString {
   const { world, protocol } = snapshot;
   const isTrying = world.nodes.some(

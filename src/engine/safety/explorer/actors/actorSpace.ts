@@ -16,13 +16,15 @@ import { createStepLister } from './stepLister.ts';
 import { createVerdictCache } from './verdictCache.ts';
 
 export interface ActorSpace<N, M, G> extends StateSpace<SystemAction<M>> {
-  /** Decodes a row back into values. */
+  /**
+   * Decodes a row (a state encoded as integers) back into nodes, messages and history variables.
+   */
   world(row: StateRow): SystemState<N, M, G>;
 }
 
 /**
- * Encodes an actor system's states as rows of integers. Handler results are cached, so repeated
- * steps are only arithmetic.
+ * Creates the state space of an actor system, in which each state is encoded as a row of integers.
+ * Handler results are cached, so repeating a step takes only arithmetic.
  */
 export function createActorSpace<N, M, G>(
   system: ActorSystem<N, M, G>,

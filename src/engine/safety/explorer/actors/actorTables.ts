@@ -9,15 +9,16 @@ import { createHandlerCache, type HandlerCache } from './handlerCache.ts';
 import type { Interner } from './interner.ts';
 
 /**
- * The interning tables of an actor system and the layout of a row: one id per node, the ghost
- * state, the budget counters, then the envelopes in ascending order.
+ * The interning tables of an actor system, and the layout of a row (a state encoded as integers). A
+ * row holds one id for each node, the id of the history variables, the counters of limited steps,
+ * and then the ids of the messages in flight in ascending order.
  */
 export interface ActorTables<N, M, G> {
   readonly nodeCount: number;
   readonly ghostAt: number;
   readonly countsAt: number;
   readonly envelopesAt: number;
-  /** By node index. */
+  /** The interned states of each node, by node index. */
   readonly nodes: readonly Interner<N>[];
   readonly ghosts: GhostTable<G>;
   readonly budgets: BudgetCounters;
@@ -25,7 +26,7 @@ export interface ActorTables<N, M, G> {
   readonly handlers: HandlerCache<N, M>;
   /** The model bounds that have cut off steps so far. */
   readonly cuts: Set<ModelBound>;
-  /** Whether permanently ignored messages are removed from states. */
+  /** Whether messages that can never again affect their receiver are removed from states. */
   readonly removesIgnored: boolean;
   readonly bytes: number;
 }

@@ -3,19 +3,22 @@ import { BUDGET_KINDS, getBudgetLimit, type SearchLimits } from '../limits.ts';
 import type { BudgetKind, Fingerprint } from '../stateSpace.ts';
 
 /**
- * Layout of the counters in a row that track each limited kind of step. Unlimited and forbidden
- * kinds have no counter.
+ * The layout of the counters that each encoded state (row) has for the limited kinds of step, such
+ * as crashes. Unlimited and forbidden kinds have no counter.
  */
 export interface BudgetCounters {
-  /** Number of counters per row. */
+  /** The number of counters in each encoded state. */
   readonly slots: number;
   /**
-   * Index of a budget's counter, or {@link BUDGET_UNLIMITED} or {@link BUDGET_FORBIDDEN} if it has
-   * none.
+   * Returns the index of the counter for a kind of step, or {@link BUDGET_UNLIMITED} or {@link
+   * BUDGET_FORBIDDEN} if that kind has no counter.
    */
   slotOf(budget: BudgetKind): number;
   max(slot: number): number;
-  /** The counter's contribution to the row's fingerprint. */
+  /**
+   * Returns what the counter at index `slot` contributes to a state's fingerprint when its value is
+   * `count`.
+   */
   part(slot: number, count: number): Fingerprint;
 }
 

@@ -6,11 +6,14 @@ import { createInterner } from './interner.ts';
 export interface EnvelopeTable<M> {
   readonly size: number;
   readonly bytes: number;
-  /** @throws RangeError if `to` is not a node index */
+  /**
+   * Returns the id of a message with this sender and receiver, and assigns one if it is new.
+   * @throws RangeError if `to` is not a node index
+   */
   intern(from: number, to: number, message: M): number;
   find(envelope: SystemEnvelope<M>): number;
   value(id: number): SystemEnvelope<M>;
-  /** The receiver's node index. */
+  /** Returns the node index of the receiver of the message with this id. */
   to(id: number): number;
   high(id: number): number;
   low(id: number): number;

@@ -14,7 +14,10 @@ export interface Fingerprinter {
 
 /** Estimated size of one field or element, including object overhead. */
 const PART_BYTES = 32;
-/** Smaller values are cheaper to hash again than to cache. */
+/**
+ * The minimum number of fields and elements that a value must have for its fingerprint to be
+ * cached. Smaller values are cheaper to hash again.
+ */
 const MIN_PARTS_TO_CACHE = 4;
 
 const ABSENT = partFingerprint('constant', 'null');
@@ -77,7 +80,10 @@ export function createFingerprinter(): Fingerprinter {
     return { high, low };
   }
 
-  /** Sums the fields, so their order does not matter. */
+  /**
+   * Fingerprints an object by summing the hashes of its fields, so that their order does not
+   * matter.
+   */
   function ofRecord(fields: Fields): Fingerprint {
     let [high, low] = [OBJECT, OBJECT];
     for (const key in fields) {

@@ -5,16 +5,23 @@ import type { CompiledReaction, HandlerCache } from './handlerCache.ts';
 import { createInterner, type Interner } from './interner.ts';
 
 /**
- * Interns ghost states (history variables) and caches the result of each (ghost, reaction) pair.
+ * Interns ghost states (history variables), and caches the ghost state that results from each pair
+ * of a ghost state and a node's step.
  */
 export interface GhostTable<G> {
   readonly all: Interner<G>;
   readonly bytes: number;
-  /** Returns a result id to pass to {@link after} and {@link broken}. */
+  /**
+   * Applies a node's step to the history variables with the id `ghost`. Returns a result id to pass
+   * to {@link after} and {@link broken}.
+   */
   watch(ghost: number, reaction: CompiledReaction): number;
-  /** The id of the resulting ghost state. */
+  /** Given a result id from `watch`, returns the id of the history variables after the step. */
   after(watched: number): number;
-  /** The id of the violated property (see {@link property}), or 0 for none. */
+  /**
+   * Given a result id from `watch`, returns the id of the property that the step violates (see
+   * {@link property}), or 0 if there is none.
+   */
   broken(watched: number): number;
   property(id: number): string;
 }

@@ -7,16 +7,17 @@ import type { Fingerprinter } from './fingerprinter.ts';
 import { createInterner, type Interner } from './interner.ts';
 
 /**
- * A reaction in interned form: its changes to a row, and the delta to add to the row's fingerprint.
+ * A node's step in interned form: its changes to the encoded state, and the amount to add to that
+ * state's fingerprint.
  */
 export interface CompiledReaction extends Fingerprint {
-  /** Unique across all nodes, starting at 0. */
+  /** The id of this step. Ids start at 0 and are unique across all nodes. */
   readonly id: number;
   readonly place: number;
   readonly after: number;
-  /** Ids of the envelopes sent, ascending. */
+  /** The ids of the messages that the step sends, in ascending order. */
   readonly sent: Int32Array;
-  /** The resulting state exceeds a bound of the model, so the step is not taken. */
+  /** Whether the resulting state exceeds a bound of the model. If so, the step is not taken. */
   readonly isOutOfBounds: boolean;
 }
 
@@ -25,18 +26,30 @@ export interface CompiledReaction extends Fingerprint {
  * is stored as a {@link CompiledReaction}.
  */
 export interface HandlerCache<N, M> {
-  /** Each node index has its own id space. */
+  /**
+   * Returns the interner for the states of the node at this index. Each node has its own set of
+   * ids.
+   */
   nodesAt(place: number): Interner<N>;
   readonly calls: number;
   readonly bytes: number;
-  /** Null if the node does not react to the envelope. */
+  /**
+   * Returns the step that a node state takes on receiving a message, both given by id. Returns null
+   * if the node does not react to the message.
+   */
   receive(node: number, envelope: number): CompiledReaction | null;
   /** Whether the node ignores the envelope now and in all future states. */
   ignores(node: number, envelope: number): boolean;
   moves(place: number, node: number): readonly CompiledMove[];
-  /** The original, uncompiled step, used to update the ghost state. */
+  /**
+   * Returns the original, uncompiled form of a node's step, which is needed to update the history
+   * variables.
+   */
   getTransition(reaction: CompiledReaction): NodeTransition<N, M>;
-  /** Convert between a (node index, move) pair and its id. */
+  /**
+   * Returns the id of a node's move (a spontaneous step, such as a timeout). `moveOf` converts an
+   * id back.
+   */
   moveId(place: number, move: NodeMove): number;
   moveOf(id: number): { readonly place: number; readonly move: NodeMove };
 }
@@ -44,7 +57,10 @@ export interface HandlerCache<N, M> {
 export interface CompiledMove {
   readonly id: number;
   readonly kind: NodeMove['kind'];
-  /** Runs the handler on first use. */
+  /**
+   * Returns the node's step for this move. The handler runs on the first call, and the result is
+   * cached.
+   */
   reaction(): CompiledReaction;
 }
 
@@ -60,7 +76,10 @@ export function createHandlerCache<N, M, G>(
   const moveIds = createInterner<{ place: number; move: NodeMove }>('move', fingerprinter);
   const moveLists: CompiledMove[][][] = system.nodes.map(() => []);
   const beyond: boolean[][] = system.nodes.map(() => []);
-  /** Maps (node, envelope) to an index into `reactions`, or {@link NO_REACTION}. */
+  /**
+   * Maps the ids of a node state and a message to an index into `reactions`, or to {@link
+   * NO_REACTION}.
+   */
   const received = createPairMap();
   const ignored = createPairMap();
   const reactions: (CompiledReaction | null)[] = [null];

@@ -9,11 +9,12 @@ export interface Interner<T> {
   /** Memory use, excluding the values themselves. */
   readonly bytes: number;
   intern(value: T): number;
-  /** Returns -1 if the value was never interned. */
+  /** Returns the value's id, or -1 if the value was never interned. */
   find(value: T): number;
   value(id: number): T;
   /**
-   * The halves of the value's fingerprint. They depend only on the value, not on insertion order.
+   * `high` and `low` return the two halves of the fingerprint of the value with this id. They
+   * depend only on the value, not on the order of insertion.
    */
   high(id: number): number;
   low(id: number): number;
@@ -22,9 +23,10 @@ export interface Interner<T> {
 const ENTRY_BYTES = 64;
 
 /**
- * Values are compared by fingerprint only, since a collision would merge the states containing them
- * anyway.
- * @param kind mixed into the fingerprints, so that equal values of different kinds differ
+ * Creates a table that assigns ids to values. It compares values only by fingerprint, because a
+ * collision would merge the states that contain them anyway.
+ * @param kind a name that is mixed into the fingerprints, so that equal values of different kinds
+ *   get different fingerprints
  */
 export function createInterner<T>(kind: string, fingerprinter: Fingerprinter): Interner<T> {
   const role = partFingerprint('role', kind);

@@ -3,15 +3,23 @@ import type { ActorTables } from './actorTables.ts';
 import type { CompiledReaction } from './handlerCache.ts';
 import type { Interner } from './interner.ts';
 
-/** Fingerprints a row, or part of one, by summing the fingerprints of its entries. */
+/**
+ * Fingerprints a row (a state encoded as integers), or part of one, by summing the fingerprints of
+ * its entries.
+ */
 export interface RowHasher {
-  /** Covers only the nodes and the ghost state. */
+  /**
+   * Returns the fingerprint of only the node states and the history variables, without the messages
+   * and counters.
+   */
   head(row: StateRow): Fingerprint;
   all(row: StateRow): Fingerprint;
   /**
-   * Covers the envelopes that are ignored after a reaction: those addressed to the changed node,
-   * and any that it sends.
-   * @param removed row index of the consumed envelope; negative for none
+   * Returns the summed fingerprints of the messages that can no longer affect their receivers after
+   * a node's step. It checks the messages addressed to the changed node, and any that the node
+   * sends.
+   * @param removed the index in `row` of the message that the step consumes, or a negative number
+   *   if there is none
    */
   ignored(row: StateRow, reaction: CompiledReaction, removed: number): Fingerprint;
 }

@@ -3,22 +3,31 @@ import { type StateRow, setRowLength } from '../stateSpace.ts';
 import type { ActorTables } from './actorTables.ts';
 import type { CompiledReaction } from './handlerCache.ts';
 
-/** How to apply a step. These objects are reused between listings. */
+/**
+ * The changes needed to apply one step to an encoded state. These objects are reused each time that
+ * a state's steps are listed.
+ */
 export interface StepPlan {
-  /** Null for network-only steps. */
+  /** The node's part of the step. It is null if the network only loses or duplicates a message. */
   reaction: CompiledReaction | null;
   ghost: number;
-  /** Row index of the envelope that is consumed or dropped, or {@link NO_INDEX}. */
+  /**
+   * The index, in the encoded state, of the message that is consumed or dropped, or {@link
+   * NO_INDEX}.
+   */
   removed: number;
-  /** Row index of the envelope that is duplicated, or {@link NO_INDEX}. */
+  /** The index, in the encoded state, of the message that is duplicated, or {@link NO_INDEX}. */
   doubled: number;
-  /** The budget counter to increment; negative for none. */
+  /**
+   * The index of the counter that this step increments, such as the number of crashes so far. It is
+   * negative if there is none.
+   */
   slot: number;
 }
 
 export const NO_INDEX = -1;
 
-/** Writes the initial row and successor rows. */
+/** Writes the initial state and successor states as rows of integers. */
 export interface RowWriter {
   first(out: StateRow): void;
   after(row: StateRow, plan: StepPlan, out: StateRow): void;
@@ -82,8 +91,8 @@ export function createRowWriter<N, M, G>(
 }
 
 /**
- * Copies a row's envelopes in order, applying the removal and duplication and merging in `sent`.
- * Returns the end index.
+ * Writes the sorted message ids of a successor state to `out`. It copies them from `row`, applies
+ * the step's removal and duplication, and merges in `sent`. Returns the index after the last id.
  */
 function mergeEnvelopes(
   row: StateRow,

@@ -14,12 +14,12 @@ import type { RowHasher } from './rowHasher.ts';
 import { NO_INDEX, type StepPlan } from './rowWriter.ts';
 
 /**
- * Lists the steps enabled in a row, with the fingerprints of their successors. Each call overwrites
- * both lists.
+ * Lists the steps that are enabled in a state, with the fingerprints of their successors. Each call
+ * of `list` overwrites its previous result and `plans`.
  */
 export interface StepLister {
   list(row: StateRow): StepList;
-  /** How to apply each listed step. */
+  /** For each step in the latest list, the changes needed to apply it. */
   readonly plans: readonly StepPlan[];
 }
 
@@ -50,7 +50,7 @@ export function createStepLister<N, M, G>(
   const duplicationSlot = budgets.slotOf('duplications');
   const steps = createStepList();
   const plans: StepPlan[] = [];
-  /** Fingerprint of the row being listed. */
+  /** The fingerprint of the state whose steps are being listed. */
   let base: Fingerprint = NO_CHANGE;
 
   function list(row: StateRow): StepList {
@@ -95,14 +95,21 @@ export function createStepLister<N, M, G>(
     }
   }
 
-  /** Returns the counter for this kind of step, or BUDGET_FORBIDDEN if the budget is used up. */
+  /**
+   * Checks whether another step of a limited kind, such as a crash, is allowed in this state.
+   * Returns `slot`, the index of the kind's counter, or `BUDGET_FORBIDDEN` if the limit has been
+   * reached.
+   */
   function spend(row: StateRow, slot: number, budget: BudgetKind): number {
     if (slot < 0 || (row.ids[countsAt + slot] as number) < budgets.max(slot)) return slot;
     tables.cuts.add(budget);
     return BUDGET_FORBIDDEN;
   }
 
-  /** @param removed row index of the consumed envelope */
+  /**
+   * Adds a node's step to the list, unless it would exceed a bound of the model.
+   * @param removed the index in `row` of the message that the step consumes
+   */
   function listReaction(
     row: StateRow,
     code: number,
@@ -136,7 +143,7 @@ export function createStepLister<N, M, G>(
     add(row, code, high, low, ghosts.broken(watched), slot);
   }
 
-  /** Records the plan for the step that is added next. */
+  /** Records how to apply the step that will be added to the list next. */
   function plan(
     reaction: CompiledReaction | null,
     ghost: number,
@@ -156,7 +163,10 @@ export function createStepLister<N, M, G>(
     it.slot = slot;
   }
 
-  /** @param high, low the step's fingerprint delta, excluding the budget counter */
+  /**
+   * Adds a step to the list, with the fingerprint of its successor. `high` and `low` are the change
+   * that the step makes to the fingerprint, excluding the change to the counter of limited steps.
+   */
   function add(
     row: StateRow,
     code: number,

@@ -2,12 +2,15 @@ import type { ActorSystem } from '../actorSystem.ts';
 import { EMPTY_VERDICT, type StateVerdict } from '../stateSpace.ts';
 import { createPairMap } from '../tables/pairMap.ts';
 
-/** Caches state verdicts by the combined fingerprint of the nodes and the ghost state. */
+/**
+ * Caches the result of checking a state for violations and goals. The key is the combined
+ * fingerprint of the node states and the history variables.
+ */
 export interface VerdictCache<N, G> {
   readonly bytes: number;
   /**
-   * Returns the verdict's id, 0 for {@link EMPTY_VERDICT}. `nodes` and `ghost` are called only on a
-   * cache miss.
+   * Checks a state for violations and goals, and returns the id of the result, which is 0 for
+   * {@link EMPTY_VERDICT}. `nodes` and `ghost` are called only on a cache miss.
    */
   check(high: number, low: number, nodes: () => readonly N[], ghost: () => G): number;
   verdict(id: number): StateVerdict;
