@@ -9,7 +9,7 @@ export type ConfigurationMembers = {
 /** The members for all slots from `since` on, until another configuration takes effect. */
 export type PmmcConfiguration = ConfigurationMembers & { readonly since: number };
 
-/** `configurations` must be sorted oldest first. */
+/** Returns the configuration that governs a slot. `configurations` must be sorted oldest first. */
 export function getConfigurationAt(
   configurations: readonly PmmcConfiguration[],
   slot: number,

@@ -1,15 +1,18 @@
 import type { Address } from '#simulator/address';
 import type { PmmcConfiguration } from './configuration.ts';
 
-/** This is f + 1, unless there are fewer replicas. */
+/**
+ * Returns how many replicas must have performed a slot before it can be garbage-collected. This is
+ * f + 1, where f is the number of acceptor crashes tolerated, unless there are fewer replicas.
+ */
 export function countNeededReplicas(replicas: number, acceptors: number): number {
   const faults = Math.floor((acceptors - 1) / 2);
   return Math.min(faults + 1, replicas);
 }
 
 /**
- * The last slot performed by f + 1 replicas (PMMC 4.2). One of them survives any f crashes and can
- * pass the decision on.
+ * Returns the slot up to which garbage collection is safe: the last slot performed by f + 1
+ * replicas (PMMC 4.2). One of them survives any f crashes and can pass the decision on.
  */
 export function getGcBound(progress: readonly number[], acceptors: number): number {
   const needed = countNeededReplicas(progress.length, acceptors);
@@ -18,8 +21,9 @@ export function getGcBound(progress: readonly number[], acceptors: number): numb
 }
 
 /**
- * The same, with f taken from each slot's own configuration. The configurations are those that a replica at `slotOut`
- * knows, so the result stays below that slot.
+ * Returns the slot up to which garbage collection is safe, like `getGcBound`, but with f taken from
+ * each slot's own configuration. The configurations are those that a replica at `slotOut` knows, so
+ * the result stays below that slot.
  */
 export function getGcBoundAcrossConfigurations(
   progress: readonly number[],

@@ -1,10 +1,13 @@
 import { majoritySize } from '../shared/quorum.ts';
 import type { GrantEvent, LeaseHolderContext, LeaseTerm, ReceivedGrant } from './leaseTypes.ts';
 
-// A replica numbers its requests by round, and a grant is valid for one lease from the start of
-// its round, however long it travelled. Each configuration has its own lease.
+// A replica numbers its lease requests by round. A grant is valid for the length of one lease from
+// the start of its round, however long it was in flight. Each configuration has its own lease.
 
-/** Asking four times per lease keeps the lease without gaps while a round trip takes less than three quarters of it. */
+/**
+ * How often a replica requests the lease during the length of one lease. With four requests, it
+ * keeps the lease without gaps as long as a round trip takes less than three quarters of a lease.
+ */
 export const ROUNDS_PER_LEASE = 4;
 
 export function createLeaseTerm(since: number): LeaseTerm {
@@ -13,12 +16,18 @@ export function createLeaseTerm(since: number): LeaseTerm {
 
 export const getTerm = ({ term }: LeaseHolderContext): LeaseTerm => term ?? createLeaseTerm(1);
 
-/** Rounds are at least a quarter of a lease apart, so the lease of this round has ended. */
+/**
+ * Whether a lease requested in round `asked` has ended. Rounds are at least a quarter of a lease
+ * apart, so they can serve as the clock.
+ */
 export function hasExpired({ round }: LeaseHolderContext, asked: number): boolean {
   return round - asked >= ROUNDS_PER_LEASE;
 }
 
-/** The latest valid grant of each acceptor, including this one; the newest first. */
+/**
+ * Returns the latest valid lease grant of each acceptor, including the one just received, newest
+ * first.
+ */
 export function getValidGrants(
   holder: LeaseHolderContext,
   { from, attempt: round, highest }: GrantEvent,

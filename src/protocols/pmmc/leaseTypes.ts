@@ -6,22 +6,28 @@ import type { LeaseGrantMessage, LeaseRequestMessage } from './messages.ts';
 export interface LeaseTerm {
   /** The first slot of the configuration whose acceptors grant the lease. */
   readonly since: number;
-  /** The first round since the last pause or restart. The age of earlier rounds is unknown. */
+  /**
+   * The first round of lease requests since the last pause or restart. The age of earlier rounds is
+   * unknown.
+   */
   readonly firstRound: number;
-  /** Without the lease, the replica pauses after this round. */
+  /** The round of lease requests after which the replica pauses if it still has no lease. */
   readonly lastRound: number;
-  /** The first round started while holding the lease. */
+  /** The first round of lease requests that the replica started while holding the lease. */
   readonly heldFrom: number;
-  /** A reply arrived after the requested lease had ended, and no lease was held since. */
+  /**
+   * Whether a reply arrived after the requested lease had ended, and the replica has held no lease
+   * since.
+   */
   readonly isTooShort: boolean;
 }
 
 /** A replica that requests or holds the lease. */
 export interface LeaseHolderContext {
   readonly acceptors: readonly Address[];
-  /** Milliseconds between rounds: a quarter of a lease. */
+  /** The milliseconds between two rounds of lease requests, which is a quarter of a lease. */
   readonly every: number;
-  /** Number of requests so far. */
+  /** The number of the replica's current round of lease requests. */
   readonly round: number;
   /** The latest round that a majority granted; 0 for none. */
   readonly granted: number;
@@ -29,7 +35,10 @@ export interface LeaseHolderContext {
   readonly grants: readonly ReceivedGrant[];
   /** All slots up to this one must be performed before a local read; null if not known yet. */
   readonly upTo: number | null;
-  /** Absent in the lease of `editions/lease.ts`. */
+  /**
+   * The state of the lease in the current configuration. It is absent in the older lease protocol
+   * of `editions/lease.ts`.
+   */
   readonly term?: LeaseTerm;
 }
 

@@ -7,12 +7,16 @@ import type { Vote } from '../shared/vote.ts';
 import type { PmmcConfiguration } from './configuration.ts';
 
 /**
- * From edition 3, a command without a client id carries the replica that proposed it. A replica proposes one command per
- * slot, so this tells equal texts apart.
+ * The address of the replica that proposed a command without a client id (from edition 3 of the
+ * protocol on). A replica proposes one command per slot, so this distinguishes commands with equal
+ * text.
  */
 export type WithOrigin = { readonly origin?: Address };
 
-/** Copies the origin. The key stays absent if there is none, because digests cover keys. */
+/**
+ * Returns an object with only the `origin` (the proposing replica), for spreading. The key is left
+ * out if there is no origin, because a run's digest covers keys too.
+ */
 export const pickOrigin = ({
   origin,
 }: {
@@ -61,7 +65,10 @@ export interface DecisionMessage extends MessageBase {
   readonly kind: 'decision';
   readonly first: number;
   readonly values: readonly Value[];
-  /** The origin of each value; absent if none has one. */
+  /**
+   * For each value, the replica that proposed it, or null. It is absent if no value has such an
+   * origin.
+   */
   readonly origins?: readonly (Address | null)[];
 }
 
@@ -72,7 +79,10 @@ export interface P1A extends MessageBase {
   readonly since: number;
 }
 
-/** A promise if `promised` equals `ballot`. Otherwise a rejection, which reports no pvalues. */
+/**
+ * The reply to a P1A. It is a promise if `promised` equals `ballot`. Otherwise it is a rejection,
+ * which reports no pvalues.
+ */
 export interface P1B extends MessageBase {
   readonly kind: 'p1b';
   readonly ballot: Ballot;
@@ -82,7 +92,10 @@ export interface P1B extends MessageBase {
   readonly accepted: IntMap<Pvalue>;
   /** Earlier pvalues, unless the acceptor keeps one value per slot. */
   readonly earlier: IntMap<readonly Pvalue[]>;
-  /** Slots up to here are garbage-collected, because enough replicas have performed them. */
+  /**
+   * The slot up to which the acceptor has garbage-collected, because enough replicas have performed
+   * it.
+   */
   readonly cleared: number;
 }
 
@@ -101,7 +114,10 @@ export interface P2B extends MessageBase {
   readonly slot: number;
   readonly accepted: boolean;
   readonly promised: Ballot | null;
-  /** From edition 3, in the refusal of a garbage-collected slot: the last slot that is collected. */
+  /**
+   * The last slot that the acceptor has garbage-collected. It is set only if the P2A was refused
+   * because its slot is garbage-collected (from edition 3 of the protocol on).
+   */
   readonly cleared?: number;
 }
 
@@ -120,7 +136,7 @@ export interface PreemptedMessage extends MessageBase {
   readonly kind: 'preempted';
   /** The higher ballot. */
   readonly ballot: Ballot;
-  /** 0 for a scout. */
+  /** The slot of the preempted commander, or 0 for a scout. */
   readonly slot: number;
 }
 
@@ -135,11 +151,17 @@ export interface PongMessage extends MessageBase {
   readonly ballot: Ballot;
 }
 
-/** How far a replica is: for garbage collection and, from edition 3, for catching up. */
+/**
+ * A replica's report of how far it has performed the log. It is used for garbage collection and,
+ * from edition 3 of the protocol on, for catching up.
+ */
 export interface ProgressMessage extends MessageBase {
   readonly kind: 'progress';
   readonly slotOut: number;
-  /** From edition 3: the configurations that follow from the slots it has applied, the oldest first. */
+  /**
+   * The configurations that follow from the slots that the replica has applied, oldest first (from
+   * edition 3 of the protocol on).
+   */
   readonly configurations?: readonly PmmcConfiguration[];
 }
 
@@ -150,7 +172,7 @@ export interface LeaseRequestMessage extends MessageBase {
 
 export interface LeaseGrantMessage extends MessageBase {
   readonly kind: 'grant';
-  /** False while another replica holds the lease. */
+  /** Whether the acceptor grants the lease. It does not while another replica holds it. */
   readonly granted: boolean;
   /** The last slot in which the acceptor accepted anything; 0 for none. */
   readonly highest: number;
@@ -197,7 +219,10 @@ export function getPmmcMessageSlots(
   }
 }
 
-/** Equal only for two sends of the same message. Keys the message's random delay and loss. */
+/**
+ * Returns a number that is equal only for two sends of the same message. The message's random delay
+ * and loss are derived from it.
+ */
 export function getPmmcMessageIdentity(message: PmmcMessage): number {
   const { kind, attempt } = message;
   const [first, last] = getPmmcMessageSlots(message) ?? [0, 0];

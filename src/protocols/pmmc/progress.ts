@@ -12,7 +12,7 @@ import {
   runScout,
 } from './runRoles.ts';
 
-/** Passes a replica's progress report to every role on this server that has a use for it. */
+/** Passes a replica's progress report to every role on this server that uses it. */
 export function receiveProgress(router: PmmcRouter, from: Address, message: ProgressMessage): void {
   const { replicas, progress } = router.server;
   const { slotOut, configurations } = message;

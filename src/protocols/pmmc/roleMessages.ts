@@ -24,7 +24,7 @@ export type LocalCommand =
   /** A commander has finished. */
   | (WithOrigin & { readonly kind: 'done'; readonly slot: number; readonly value: Value });
 
-/** Addresses roles on the same server. */
+/** The address to which a role sends a message for another role on the same server. */
 export const LOCAL_ADDRESS = 0;
 
 export function isLocalCommand(roleMessage: PmmcRoleMessage): roleMessage is LocalCommand {

@@ -109,7 +109,10 @@ export function createPmmcPeer(
   };
 }
 
-/** The acceptors of the replica's next slot grant its lease. */
+/**
+ * Moves a replica's lease to a new configuration once its next slot belongs to that configuration.
+ * The lease is always granted by the acceptors of that slot.
+ */
 function followConfiguration(router: PmmcRouter): void {
   const { replica, tenant } = router.server;
   if (!replica || !tenant?.context.term) return;
@@ -203,7 +206,7 @@ function handleLocalCommand(router: PmmcRouter, command: LocalCommand): void {
 
 // ---- scouts and commanders ----------------------------------------------------------------------------------------
 
-/** One scout for each ballot and configuration. */
+/** Spawns a scout, unless one is already running for this ballot and configuration. */
 function spawnScout(
   router: PmmcRouter,
   { ballot, configuration }: Extract<LocalCommand, { kind: 'scout' }>,
@@ -218,7 +221,7 @@ function spawnScout(
   runScout(router, scout, { type: 'BEGIN' });
 }
 
-/** One commander for each ballot and slot. */
+/** Spawns a commander, unless one is already running for this ballot and slot. */
 function spawnCommander(
   router: PmmcRouter,
   command: Extract<LocalCommand, { kind: 'commander' }>,
@@ -252,7 +255,10 @@ function receiveP2B(router: PmmcRouter, from: Address, message: PmmcMessageOfKin
     router.effects.push(explainRule('commander.late', { from, ballot, slot }));
 }
 
-/** Garbage-collected slots count as accepted. */
+/**
+ * Returns the last slot in which the server's acceptor has accepted a value, or 0.
+ * Garbage-collected slots count as accepted.
+ */
 function highestAccepted({ acceptor }: PmmcServer): number {
   if (!acceptor) return 0;
   return Math.max(acceptor.context.cleared, lastKey(acceptor.context.accepted));

@@ -21,7 +21,10 @@ import {
 } from '../shared/ruleText.ts';
 import type { PmmcRuleFacts } from './ruleFacts.ts';
 
-/** All English descriptions of PMMC rules. Roles are named by their server, as in "S1’s scout". */
+/**
+ * The id of a rule of PMMC. This file has an English description for each, in which roles are named
+ * by their server, as in "S1’s scout".
+ */
 
 export type PmmcRuleId = keyof PmmcRuleFacts;
 
@@ -269,11 +272,18 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
 
 // ---- helpers ----
 
-/** "2 acceptors, a majority". The cluster's size is left out, because a configuration may have fewer acceptors. */
+/**
+ * Describes the acceptors that replied, such as "2 acceptors, a majority". The cluster's size is
+ * left out, because a configuration may have fewer acceptors.
+ */
 const describeQuorum = ({ count, majority }: Tally): string =>
   formatMajority({ count, majority }, pluralize(count, 'acceptor'));
 
-/** Like `describeQuorum`, this leaves out the cluster's size. */
+/**
+ * Whether a bug may have made the counted replies pass for a majority that they are not. Unlike
+ * `isDoubtfulMajority`, it ignores the cluster's size, because a configuration may have fewer
+ * acceptors.
+ */
 const isDoubtfulQuorum = ({ count, majority, hasBug = false }: Tally & ContextFacts): boolean =>
   isDoubtfulMajority({ count, majority, hasBug });
 

@@ -14,7 +14,10 @@ type ClearedSlot = { from: Address; slot: number; cleared: number };
 /** The facts that each rule reports. */
 export type PmmcRuleFacts = {
   'replica.request': { value: Value };
-  /** `slot` is -1 if the command is not decided yet. */
+  /**
+   * A replica ignores a duplicate request. `slot` is the slot in which the command is decided, or
+   * -1 if it is still pending.
+   */
   'replica.ignoreRequest': { value: Value; slot: number };
   'replica.leaveRequest': { operation: Value };
   'replica.proposeSlot': SlotValue & { to: Servers; since: number };
@@ -29,7 +32,10 @@ export type PmmcRuleFacts = {
   'replica.readLocally': { operation: Value; result: string | null };
   'replica.report': { slotOut: number };
   'replica.teach': SlotRange & { to: Address; highest?: number };
-  /** `isRivalSilent` if the ping timer is the cause. */
+  /**
+   * A leader spawns scouts. `isRivalSilent` is true if it does so because the rival leader stopped
+   * answering its pings.
+   */
   'leader.sendScouts': { ballot: Ballot; preemptedBy: Ballot | null; isRivalSilent: boolean };
   'leader.active': { ballot: Ballot; since: number; cleared: number };
   'leader.ignoreAdopted': { ballot: Ballot };

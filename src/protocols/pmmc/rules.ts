@@ -15,8 +15,8 @@ import {
 import type { PmmcSettings } from './settings.ts';
 
 /**
- * All decisions that a PMMC server's correctness depends on, by role. Its machines are built from
- * them.
+ * All decisions that a PMMC server's correctness depends on, by role. The server's state machines
+ * are built from these rules.
  */
 export interface PmmcRules {
   readonly replica: ReplicaRules;
@@ -30,7 +30,10 @@ export interface PmmcRules {
   toDurable(server: PmmcServer): DurablePmmcServer;
 }
 
-/** Correct PMMC in the edition of these settings. */
+/**
+ * Returns the rules of PMMC without bugs, for the edition (version of the protocol) in these
+ * settings.
+ */
 export function getCorrectPmmcRules({ edition, hasClientId }: PmmcSettings): PmmcRules {
   const overrides = getEditionOverrides(edition);
   return {

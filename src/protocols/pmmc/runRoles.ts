@@ -40,7 +40,10 @@ export interface PmmcRouter extends RouterState<PmmcServer, PmmcRoleMessage, Pmm
   readonly serverRules: ServerRules;
 }
 
-/** Removes the scout once it finishes. Returns false if it ignored the event. */
+/**
+ * Steps a scout with an event, and removes the scout once it finishes. Returns false if the scout
+ * ignored the event.
+ */
 export function runScout(router: PmmcRouter, scout: ScoutState, event: ScoutEvent): boolean {
   const step = router.roles.scout.step(scout, event);
   const scouts = replaced(router.server.scouts, scout, step.state);
@@ -57,7 +60,10 @@ export function runCommander(
   return applyRoleStep(router, commander, step, { commanders });
 }
 
-/** A commander stops once its slot is known to be decided. */
+/**
+ * Tells the commanders of the slots from `first` to `last` that these slots are decided, so that
+ * they stop.
+ */
 export function notifyCommanders(router: PmmcRouter, first: number, last: number): void {
   const event = { type: 'DECIDED', first, last } as const;
   // A leader that catches up has a commander for each missed slot, and the others would ignore the event.
@@ -77,7 +83,10 @@ function replaced<T extends { readonly value: string }>(
 
 // ---- long-lived roles ----
 
-/** A server takes on a role when a configuration first requires it. */
+/**
+ * Creates the server's leader role if it has none yet. A server takes on a role when a
+ * configuration first requires it.
+ */
 export function ensureLeader(router: PmmcRouter): void {
   const { leader, self, pace } = router.server;
   if (leader) return;
@@ -147,7 +156,8 @@ function applyRoleStep<C>(
 }
 
 /**
- * Local commands never use the network. Messages to this server use it only if `toSelf` says so.
+ * Routes one effect of a role. Local commands never use the network, and messages to this server
+ * use it only if the `toSelf` setting says so.
  */
 function dispatchEffect(router: PmmcRouter, effect: Effect<PmmcRoleMessage>): void {
   const { self } = router.server;

@@ -29,7 +29,10 @@ import { getPmmcTimeouts, type PmmcSettings, type PmmcTimeouts } from './setting
  */
 export interface PmmcServer {
   readonly protocol: 'pmmc';
-  /** Absent before edition 3. */
+  /**
+   * The edition (version of the protocol's behaviour) that the server runs. It is absent before
+   * edition 3.
+   */
   readonly edition?: Edition;
   readonly self: Address;
   readonly servers: readonly Address[];
@@ -41,7 +44,10 @@ export interface PmmcServer {
   readonly scouts: readonly ScoutState[];
   readonly commanders: readonly CommanderState[];
   readonly acceptor: AcceptorState | null;
-  /** With leases: the replica's lease holder and the acceptor's lease granter. Digests cover these field names. */
+  /**
+   * The replica's lease holder role; `landlord` is the acceptor's lease granter role. Both are null
+   * without leases. The fields cannot be renamed, because a run's digest covers their names.
+   */
   readonly tenant: LeaseHolderState | null;
   readonly landlord: LeaseGranterState | null;
   /** Whether the retry timer is running because some role awaits a reply. */
@@ -100,7 +106,10 @@ function createPmmcServer(
   };
 }
 
-/** The first acceptors grant the lease. */
+/**
+ * Creates a server's lease holder and lease granter roles, if leases are enabled. The acceptors of
+ * the first configuration grant the lease initially.
+ */
 function leaseRoles(
   acceptors: readonly Address[],
   replicas: readonly Address[],
@@ -169,7 +178,10 @@ export function toDurablePmmcServer({
   };
 }
 
-/** Never reuses a leader's ballot or a lease request number. */
+/**
+ * Restores a server from its disk after a restart. The leader's ballot and the lease request
+ * numbers continue above the saved ones, so that neither is ever reused.
+ */
 export function restorePmmcServer(
   blank: PmmcServer,
   { replica, acceptor, leader, asked, landlord }: DurablePmmcServer,
@@ -198,7 +210,10 @@ export function restorePmmcServer(
 
 // ---- clients ------------------------------------------------------------------------------------------------------
 
-/** With leases, only the holder serves clients. */
+/**
+ * Whether this server answers clients. Every replica does, except that with leases only the lease
+ * holder does.
+ */
 export function servesClients({ replica, tenant }: PmmcServer): boolean {
   return replica !== null && (tenant === null || tenant.value === 'holding');
 }

@@ -44,7 +44,8 @@ export function handleTimer(router: PmmcRouter, timer: string): void {
 }
 
 /**
- * The retry timer runs only while some role awaits a reply, so an idle cluster produces no events.
+ * Starts or cancels the retry timer, so that it runs only while some role awaits a reply. An idle
+ * cluster then produces no events.
  */
 export function updateRetryTimer(router: PmmcRouter): void {
   const { scouts, commanders, replica, isRetrying, pace } = router.server;
@@ -60,7 +61,10 @@ export function updateRetryTimer(router: PmmcRouter): void {
   );
 }
 
-/** Garbage collection needs frequent reports. Without it replicas report less often, to catch up. */
+/**
+ * Sets the timer for a replica's next progress report. Garbage collection needs frequent reports.
+ * Without it, reports serve only to let replicas catch up, and are sent less often.
+ */
 export function scheduleProgressReport({
   settings,
   serverRules,

@@ -7,8 +7,8 @@ import { PMMC_BUG_DESCRIPTIONS } from '../pmmc/bugs/descriptions.ts';
 import type { BugDescriptions } from '../shared/bug.ts';
 
 /**
- * Covers the bugs of each protocol and of its key/value service. They are kept apart from the
- * inspectors, so that only the tabs of Details download them.
+ * The descriptions of the bugs of each protocol and of its key/value service. They are in a module
+ * of their own, so that only the tabs of the *Details* panel have to download them.
  */
 export const BUG_DESCRIPTIONS: Readonly<Record<ProtocolName, BugDescriptions>> = {
   basic: { ...BASIC_BUG_DESCRIPTIONS, ...BASIC_KV_BUG_DESCRIPTIONS },

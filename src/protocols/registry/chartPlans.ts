@@ -4,7 +4,10 @@ import { chartPlans as multi } from '../multi/inspector/chartPlans.ts';
 import { chartPlans as pmmc } from '../pmmc/inspector/chartPlans.ts';
 import type { ChartPlan, ChartPlans } from '../shared/chartPlan.ts';
 
-/** These are registered apart from the machines, since only a full chart needs to download them. */
+/**
+ * The layouts of each protocol's state charts. They are registered separately from the state
+ * machines, so that only a view that draws a full chart has to download them.
+ */
 const CHART_PLANS: Readonly<Record<ProtocolName, ChartPlans>> = { basic, multi, pmmc };
 
 export function getChartPlan(protocol: ProtocolName, role: string): ChartPlan {

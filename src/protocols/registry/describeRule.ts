@@ -13,7 +13,10 @@ export function findHeadlineRule(rules: readonly string[]): string | undefined {
   return undefined;
 }
 
-/** Falls back to the id if no protocol knows the rule. */
+/**
+ * Returns the sentence that describes a rule which fired at the server `me`. It falls back to the
+ * rule's id if no protocol knows the rule.
+ */
 export function describeRule(rule: string, because: RuleFacts, me: string): PhraseOrString {
   for (const { rules } of PROTOCOLS)
     if (Object.hasOwn(rules, rule)) return rules[rule]?.(because, me) ?? rule;

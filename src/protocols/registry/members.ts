@@ -11,7 +11,10 @@ export function getAcceptorsAt(world: ClusterWorld, slot: number): readonly Addr
   return known ?? world.nodes.map(({ address }) => address);
 }
 
-/** Oldest first. Empty if membership never changes. */
+/**
+ * Returns the cluster's membership configurations, oldest first. The list is empty if the
+ * protocol's membership never changes.
+ */
 export function getConfigurations(world: ClusterWorld): readonly MembershipConfiguration[] {
   return protocolIn(world)?.getConfigurations?.(world) ?? [];
 }
@@ -39,7 +42,10 @@ export function getQuorumSizeAt(world: ClusterWorld, slot: number): number {
   return majoritySize(getAcceptorsAt(world, slot).length);
 }
 
-/** Undefined if no server has any state left. */
+/**
+ * Returns the protocol that the cluster's servers run, or undefined if no server has any state
+ * left.
+ */
 function protocolIn({ nodes }: ClusterWorld) {
   for (const node of nodes) {
     const serverData = getServerData(node);

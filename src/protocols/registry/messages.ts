@@ -6,7 +6,7 @@ import { formatSlotRange } from '../shared/ruleText.ts';
 import type { MessageCategory } from '../shared/viewModels.ts';
 import { getProtocolOf } from './protocols.ts';
 
-/** False for clerk requests and replies, which belong to no slot. */
+/** Whether the message is one between servers, rather than a clerk's request or the reply to it. */
 export function isPaxosMessage(message: ClusterMessage): message is PaxosMessage {
   return message.kind !== 'request' && message.kind !== 'reply';
 }
@@ -18,7 +18,10 @@ export function getMessageSlots(
   return isPaxosMessage(message) ? getProtocolOf(message).getMessageSlots(message) : null;
 }
 
-/** False for messages that concern no slot or all slots. */
+/**
+ * Whether the message concerns this particular slot. It is false for messages that concern no slot
+ * or all slots.
+ */
 export function isMessageAboutSlot(message: ClusterMessage, slot: number): boolean {
   const slots = getMessageSlots(message);
   return slots !== null && slots[0] <= slot && slot <= slots[1];
@@ -28,7 +31,7 @@ export function getMessageBallot(message: ClusterMessage): Ballot | null {
   return 'ballot' in message ? message.ballot : null;
 }
 
-/** A reply travels back on the connection of its request. */
+/** Whether the message is a reply. A reply travels back on the connection of its request. */
 export function isReplyMessage(message: ClusterMessage): boolean {
   return isPaxosMessage(message)
     ? getProtocolOf(message).isReply(message)
@@ -44,11 +47,17 @@ export function getMessageCategory(message: ClusterMessage): MessageCategory {
 export const isRejection = (message: ClusterMessage): boolean =>
   getMessageCategory(message) === 'reject';
 
-/** "refused" for a rejection whose kind does not already say so; otherwise null. */
+/**
+ * Returns the label "refused" for a rejection whose kind does not already say so, such as a
+ * negative P2B. Returns null for any other message.
+ */
 export const getRejectionLabel = (message: ClusterMessage): string | null =>
   isRejection(message) && message.kind !== 'reject' ? 'refused' : null;
 
-/** "instance 3", "slot 3" or "slots 3 to 5"; null if the message concerns no slot or all slots. */
+/**
+ * Formats the slots of a message, such as "instance 3", "slot 3" or "slots 3 to 5". Returns null if
+ * the message concerns no slot or all slots.
+ */
 export function formatMessageSlots(message: ClusterMessage): string | null {
   if (!isPaxosMessage(message)) return null;
   const protocol = getProtocolOf(message);

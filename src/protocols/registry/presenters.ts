@@ -23,7 +23,10 @@ const PRESENTERS: Readonly<Record<ProtocolName, Presenter<ProtocolTypes>>> = {
   pmmc: pmmcPresenter,
 };
 
-/** Callers pass a presenter only the messages and state of its own protocol. */
+/**
+ * The types for a presenter of any protocol. They are unions over all protocols, so callers must
+ * pass a presenter only the messages and state of its own protocol.
+ */
 export interface ClusterTypes {
   readonly message: ClusterMessage;
   readonly call: ClusterCall;
@@ -60,7 +63,10 @@ export function withMessageAsRead<T extends { readonly message: ClusterMessage }
   return read === message ? envelope : { ...envelope, message: read };
 }
 
-/** The payload apart from kind and ballot. Long slot maps are cut to the slots around `currentSlot`. */
+/**
+ * Returns a message's fields for display, apart from its kind and ballot. Long slot maps are cut to
+ * the slots around `currentSlot`.
+ */
 export function getPayloadFields(
   message: ClusterMessage,
   labels: ProtocolLabels,
@@ -71,7 +77,10 @@ export function getPayloadFields(
     : getKvMessageFields(message);
 }
 
-/** Acknowledgements, heartbeats and retransmissions are drawn only if something comes of them. */
+/**
+ * Whether the message is an acknowledgement, a heartbeat or a retransmission. Diagrams draw such
+ * messages only if they have an effect.
+ */
 export function isRoutineMessage(message: ClusterMessage): boolean {
   const { routine, category } = describeMessage(message);
   return category === 'ack' || (routine !== null && category !== 'reply');

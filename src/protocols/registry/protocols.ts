@@ -15,7 +15,7 @@ const PROTOCOLS_BY_NAME: Readonly<Record<ProtocolName, Protocol>> = {
   pmmc: pmmcProtocol,
 };
 
-/** In display order. */
+/** All protocols, in display order. */
 export const PROTOCOLS: readonly Protocol[] = Object.values(PROTOCOLS_BY_NAME);
 
 export const PROTOCOL_NAMES: readonly ProtocolName[] = PROTOCOLS.map(({ name }) => name);

@@ -6,7 +6,10 @@ import { getClientPseudocode } from '../shared/kv/pseudocode.ts';
 import type { RolePseudocode } from '../shared/pseudocode.ts';
 import { getProtocol } from './protocols.ts';
 
-/** Apart from the inspectors, so that a lesson does not download those. */
+/**
+ * The pseudocode of each protocol's roles. It is registered separately from the inspectors, so that
+ * a lesson does not have to download those.
+ */
 const PSEUDOCODE: Readonly<Record<ProtocolName, readonly RolePseudocode[]>> = {
   basic: BASIC_PSEUDOCODE,
   multi: MULTI_PSEUDOCODE,
@@ -16,7 +19,10 @@ const PSEUDOCODE: Readonly<Record<ProtocolName, readonly RolePseudocode[]>> = {
 export const getPseudocode = (protocol: ProtocolName): readonly RolePseudocode[] =>
   PSEUDOCODE[protocol];
 
-/** The servers' roles, followed by the client. A client asks all servers if only a leader takes requests. */
+/**
+ * Returns the pseudocode of the servers' roles, followed by the client's. The client asks all
+ * servers if the protocol has a leader, since only the leader takes requests.
+ */
 export const getPseudocodeWithClient = (protocol: ProtocolName): readonly RolePseudocode[] => [
   ...PSEUDOCODE[protocol],
   getClientPseudocode(getProtocol(protocol).hasLeader),

@@ -17,7 +17,10 @@ export { getServerData, getServerDataAt } from '../api/serverData.ts';
  * protocol state directly.
  */
 
-/** Undefined if the slot is unknown or garbage-collected. */
+/**
+ * Returns a server's promise, vote and decision in a slot, or undefined if the slot is unknown or
+ * garbage-collected.
+ */
 export function getSlotState(
   serverData: ServerData | null | undefined,
   slot: number,
@@ -61,19 +64,19 @@ export const getProposalWindow = (
 export const getLastKnownSlot = (serverData: ServerData): number =>
   getProtocolOf(serverData).getLastKnownSlot(serverData);
 
-/** Returns -1 if nothing is decided. */
+/** Returns the highest slot that the server knows to be decided, or -1 if there is none. */
 export const getLastDecidedSlot = (serverData: ServerData): number =>
   getProtocolOf(serverData).getLastDecidedSlot(serverData);
 
 /**
- * Less than the first slot if nothing has been executed. Null if this server does not execute the
- * log.
+ * Returns the last slot that the server has executed, which is less than the first slot if it has
+ * executed nothing. Returns null if this server does not execute the log.
  */
 export function getLastExecutedSlot(state: ServerState): number | null {
   return getProtocolOf(state).getLastExecutedSlot(state) ?? getKvState(state)?.applied ?? null;
 }
 
-/** An undecided slot below a decided one. */
+/** Whether the slot is a hole at this server: it is undecided, although a later slot is decided. */
 export function isHole(serverData: ServerData, slot: number): boolean {
   if (slot < getFirstRetainedSlot(serverData) || isDecidedIn(serverData, slot)) return false;
   return getLastDecidedSlot(serverData) > slot;
@@ -83,7 +86,7 @@ export function isDecidedIn(serverData: ServerData, slot: number): boolean {
   return (getSlotState(serverData, slot)?.decided ?? null) !== null;
 }
 
-/** Null if the server runs no key/value service. */
+/** Returns the state of a server's key/value service, or null if it runs none. */
 export function getKvState(state: ServerState | null | undefined): AppliedKvState | null {
   return state ? getProtocolOf(state).getKvState(state) : null;
 }
@@ -96,7 +99,10 @@ export function getNodeKvState({ state, disk }: SimNode<ServerState>): AppliedKv
   return serverData && getProtocolOf(serverData).getKvState(disk as unknown as ServerState);
 }
 
-/** One ballot per slot, or a single one for the whole log with a null slot. */
+/**
+ * Returns the ballots that a server's acceptor has promised: one per slot, or a single one for the
+ * whole log with a null slot.
+ */
 export const getPromises = (serverData: ServerData) =>
   getProtocolOf(serverData).getPromises(serverData);
 

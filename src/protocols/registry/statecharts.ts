@@ -4,7 +4,10 @@ import { statecharts as multi } from '../multi/inspector/statecharts.ts';
 import { statecharts as pmmc } from '../pmmc/inspector/statecharts.ts';
 import type { RoleStatecharts } from '../shared/roleStatecharts.ts';
 
-/** These are registered apart from the inspectors, which Home and the slides need not download. */
+/**
+ * The state machines of each protocol's roles, for display. They are registered separately from the
+ * inspectors, so that the home page and the slides do not have to download those.
+ */
 const STATECHARTS: Readonly<Record<ProtocolName, RoleStatecharts>> = { basic, multi, pmmc };
 
 export const getRoleStatecharts = (protocol: ProtocolName): RoleStatecharts =>

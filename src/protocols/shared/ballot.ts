@@ -9,7 +9,7 @@ export type Ballot = {
   readonly server: Address;
 };
 
-/** Null sorts below every ballot. */
+/** Compares two ballots by round and then by server. Null sorts below every ballot. */
 export function compareBallots(a: Ballot | null, b: Ballot | null): number {
   if (a === null || b === null) return (a === null ? 0 : 1) - (b === null ? 0 : 1);
   return a.round - b.round || a.server - b.server;
@@ -30,7 +30,7 @@ export function nextBallot(server: Address, highestSeen: Ballot | null): Ballot 
   return { round, server };
 }
 
-/** "2.S3"; "–" for no ballot. */
+/** Formats a ballot as "2.S3", or as "–" for no ballot. */
 export function formatBallot(ballot: Ballot | null): string {
   return ballot === null ? '–' : `${ballot.round}.${formatAddress(ballot.server)}`;
 }

@@ -1,7 +1,10 @@
 import type { PhraseOrString } from './phrase.ts';
 import type { SlotList } from './slotLists.ts';
 
-/** A part of the inspector as plain data. Protocols return these, and generic components draw them. */
+/**
+ * A part of the Inspector panel's content, as plain data. Protocols return these blocks, and
+ * generic components draw them.
+ */
 export type DetailBlock =
   | NamedValuesBlock
   | TextBlock
@@ -21,7 +24,7 @@ export interface TextBlock {
   /** A `footnote` belongs to the table above it. A `bug` warns that a bug is enabled. */
   readonly kind: 'text' | 'footnote' | 'bug';
   readonly text: PhraseOrString;
-  /** Follows the text, emphasized. */
+  /** A value that is shown after the text, emphasized. */
   readonly value?: string;
 }
 
@@ -39,7 +42,7 @@ export interface TableBlock {
 export interface TableCell {
   readonly text: string | number;
   readonly tooltip?: string | undefined;
-  /** Determines the colour. */
+  /** The state that the cell shows, which determines its colour. */
   readonly state?:
     | 'none'
     | 'promised'
@@ -64,7 +67,7 @@ export interface SlotListsBlock {
 
 export interface NamedSlotList extends SlotList<string> {
   readonly name: string;
-  /** Determines the colour of the focused entry. */
+  /** The state that determines the colour of the selected slot's entry. */
   readonly state?: 'accepted' | 'decided';
   /** Slots up to and including this one are garbage-collected. */
   readonly cleared?: number;

@@ -6,25 +6,30 @@ import type { DslabsSlotStatus } from './slotStatus.ts';
 import type { Value } from './value.ts';
 import type { Vote } from './vote.ts';
 
-/** A server's own view of its role. */
+/** A server's own view of whether it is the leader. */
 export type LeaderStatus = 'following' | 'electing' | 'leading' | 'backing off';
 
-/** A server of a leader-based protocol as plain data, for its card and the inspector. */
+/**
+ * A server of a leader-based protocol as plain data, for the server's card and the Inspector panel.
+ */
 export interface LeaderView {
   readonly server: Address;
   readonly status: 'up' | 'crashed' | 'paused';
-  /** The server is down and its disk is lost. */
+  /** Whether the server is down and its disk is lost. */
   readonly lost: boolean;
   /** The ballot that its acceptor has adopted. */
   readonly adopted: Ballot | null;
   /** The highest slots executed and garbage-collected; 0 for none. */
   readonly executed: number;
   readonly cleared: number;
-  /** 0 if all slots are empty. */
+  /** The highest slot that is not empty, or 0 if all slots are empty. */
   readonly lastNonEmpty: number;
   /** The first undecided slot below a decided one; null if there is none. */
   readonly hole: number | null;
-  /** Null while the server is down, because leader state is not stored on disk. */
+  /**
+   * The state of the server's leader role. It is null while the server is down, because that state
+   * is not stored on disk.
+   */
   readonly leadership: Leadership | null;
 }
 
@@ -65,7 +70,7 @@ export interface SlotView {
   readonly status: DslabsSlotStatus;
   readonly vote: Vote | null;
   readonly decided: Value | null;
-  /** Its proposal as leader; null if there is none. */
+  /** The server's proposal for this slot as leader, or null if it has none. */
   readonly proposal: ProposalView | null;
 }
 
@@ -87,9 +92,9 @@ export interface ProposalView {
 export interface SlotReport {
   readonly from: Address;
   readonly vote: Vote | null;
-  /** The value that it had decided. */
+  /** The value that the acceptor's server had decided in the slot, or null. */
   readonly decided: Value | null;
-  /** It had garbage-collected the slot. */
+  /** Whether the acceptor had garbage-collected the slot. */
   readonly cleared: boolean;
 }
 

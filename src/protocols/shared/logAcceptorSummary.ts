@@ -1,6 +1,9 @@
 import type { RoleSummary } from './roleStatecharts.ts';
 
-/** The acceptors of Multi-Paxos and PMMC make one promise for the whole log, by the same rules. */
+/**
+ * The short texts that explain an acceptor's transitions. Multi-Paxos and PMMC share them, because
+ * their acceptors both make one promise for the whole log, by the same rules.
+ */
 export const LOG_ACCEPTOR_SUMMARY: RoleSummary = {
   verbs: {
     adopt: 'promises',

@@ -12,14 +12,20 @@ export interface Phrase {
   readonly values: readonly (PhraseOrString | number)[];
   /** The log entry that this phrase names, so that code can ask what a sentence is about without reading it. */
   readonly namedValue?: Value;
-  /** Marks a phrase that only says which slot is meant. A presentation of a single instance leaves it out. */
+  /**
+   * Whether the phrase only says which slot is meant, as in " in instance 2". Such a phrase is left
+   * out when a presentation shows a single instance.
+   */
   readonly isSlotLabel?: boolean;
 }
 
-/** Plain strings, such as names and user values, are never translated. */
+/**
+ * A phrase or a plain string. Plain strings, such as names and user values, are never translated
+ * into another vocabulary.
+ */
 export type PhraseOrString = Phrase | string;
 
-/** phrase`${server} knows that ${value} is decided.` */
+/** A template tag that creates a phrase, as in phrase`${server} knows that ${value} is decided.` */
 export function phrase(
   strings: TemplateStringsArray,
   ...values: readonly (PhraseOrString | number)[]
@@ -61,7 +67,10 @@ export function renderPhrase(
   return text;
 }
 
-/** A template's string array keeps its identity, so each is translated only once. */
+/**
+ * The translations of phrases into the DSLabs vocabulary. A template's string array keeps its
+ * identity, so each template is translated only once.
+ */
 const translationCache = new WeakMap<readonly string[], readonly string[]>();
 
 function translateParts(strings: readonly string[], vocabulary: VocabularyName): readonly string[] {

@@ -8,7 +8,10 @@ import type {
   ServerRole,
 } from './viewModels.ts';
 
-/** A message that carries nothing and is named after its category. Presenters override the rest. */
+/**
+ * Creates the default view of a message, which has no content and is named after its category.
+ * Presenters override the fields that apply.
+ */
 export function createMessageView(category: MessageCategory, attempt = 0): MessageView {
   const isHeartbeat = category === 'heartbeat' || category === 'heartbeat-reply';
   return {
@@ -25,7 +28,10 @@ export function createMessageView(category: MessageCategory, attempt = 0): Messa
   };
 }
 
-/** Omitted for the first attempt. */
+/**
+ * Returns the field that shows how often a message has been sent. The list is empty for the first
+ * attempt.
+ */
 export const getAttemptField = (attempt: number): readonly MessageField[] =>
   attempt === 0 ? [] : [['sending', String(attempt + 1)]];
 
@@ -34,9 +40,12 @@ export const ALL_SERVER_ROLES: readonly ServerRole[] = ['replica', 'leader', 'ac
 export const NO_PROGRESS_HEARD: GarbageCollectionView = { heardProgress: [], blockers: [] };
 
 /**
- * Servers that have not passed `bound` hold up garbage collection once another one has.
- * @param slots how far each of `servers` is; less than `first` for nowhere
- * @param bound the last slot that may be collected; by default, the one that all have reached
+ * Returns a server's view of garbage collection: how far each server is, and which servers hold it
+ * up. Those are the servers that have not passed `bound`, provided that some other server has.
+ * @param slots the slot that each of `servers` has reached, or less than `first` if it has reached
+ *   none
+ * @param bound the last slot that may be collected. By default, it is the slot that all servers
+ *   have reached.
  */
 export function describeProgress(
   servers: readonly Address[],

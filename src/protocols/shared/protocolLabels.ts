@@ -14,7 +14,7 @@ interface SlotTerms {
 
 /** The terms used for a protocol's log, with one for every cell state. */
 export interface ProtocolLabels extends Vocabulary, SlotTerms {
-  /** `position`, capitalized. */
+  /** The word for a log index, capitalized: "Instance" or "Slot". */
   readonly Position: string;
 }
 

@@ -16,7 +16,7 @@ export function encodeReconfiguration({ acceptors, leaders }: Reconfiguration): 
   return `reconfigure(${encodeServers(acceptors)}${named})`;
 }
 
-/** Null for any other command. */
+/** Decodes a log entry into a reconfiguration, or returns null for any other command. */
 export const decodeReconfiguration = memoize(parse, 100);
 
 function parse(entry: Value): Reconfiguration | null {
@@ -28,7 +28,10 @@ function parse(entry: Value): Reconfiguration | null {
   return named && { acceptors: voters, leaders: named };
 }
 
-/** Returns null unless the servers are distinct and ascending. */
+/**
+ * Parses a list of server names separated by spaces. Returns null unless the servers are distinct
+ * and ascending.
+ */
 function parseServers(text: string): readonly Address[] | null {
   const servers = text.split(' ').map(parseAddress);
   const isAscending = servers.every(
@@ -43,13 +46,16 @@ const encodeServers = (servers: readonly Address[]) =>
     .map(formatAddress)
     .join(' ');
 
-/** `use S2,S3,S5`, followed by `led by S1` if it names new leaders. */
+/** Formats a reconfiguration as `use S2,S3,S5`, followed by `led by S1` if it names new leaders. */
 export function formatReconfiguration({ acceptors, leaders }: Reconfiguration): string {
   const led = leaders ? ` led by ${abbreviateServers(leaders)}` : '';
   return `use ${abbreviateServers(acceptors)}${led}`;
 }
 
-/** `S2,S3,S5`, or `S4–S6` for three or more in a row. The servers are ascending. */
+/**
+ * Formats servers as `S2,S3,S5`, or as `S4–S6` for three or more consecutive ones. `servers` must
+ * be in ascending order.
+ */
 export function abbreviateServers(servers: readonly Address[]): string {
   const names = servers.map(formatAddress);
   return isServerRange(servers) ? `${names[0]}–${names.at(-1)}` : names.join();

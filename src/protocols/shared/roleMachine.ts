@@ -20,7 +20,10 @@ export interface TransitionMeta extends Omit<MachineSettings, 'edition'> {
   readonly beforeEdition?: Edition;
 }
 
-/** A setting that is not given excludes no transition. */
+/**
+ * Whether a transition with this `meta` exists under the given settings. A setting that is not
+ * given excludes no transition.
+ */
 export function existsWith(
   meta: TransitionMeta,
   { edition, preemption, announce, monitor }: MachineSettings,
@@ -35,7 +38,7 @@ export function existsWith(
   );
 }
 
-/** Guards or actions by their label, which is what the statechart shows. */
+/** A role's guards or actions, keyed by the label that the state chart shows for them. */
 type Handlers<C, R, Result> = Readonly<
   Record<string, (context: C, event: never, rules: R) => Result>
 >;
@@ -68,7 +71,9 @@ interface Transition<
   readonly actions?: Action;
 }
 
-/** Of several transitions, the first whose guard holds is taken. */
+/**
+ * One transition or a list of them. Of several transitions, the first whose guard holds is taken.
+ */
 type OneOrMore<T> = T | readonly T[];
 
 type TransitionsByEvent<E extends EventObject, G, A, State extends string> = {
@@ -85,7 +90,10 @@ interface MachineConfig<State extends string, On> {
 }
 
 interface RoleSetup<C, M, E extends EventObject, G, A> {
-  /** Steps an XState machine that has only the transitions of these settings. */
+  /**
+   * Creates the stepper for a role's XState machine, keeping only the transitions that exist under
+   * these settings.
+   */
   createRole<State extends string>(
     config: MachineConfig<State, TransitionsByEvent<E, G, A, State>>,
     settings?: MachineSettings,
@@ -123,7 +131,10 @@ export function setupRole<
   };
 }
 
-/** `createRole` has checked that the handler gets only events that it accepts. */
+/**
+ * Adapts a guard or action to the arguments that XState passes. The casts are safe, because the
+ * types of `createRole` ensure that the handler gets only events that it accepts.
+ */
 function withXStateArguments<Result>(
   handler: (context: never, event: never, rules: never) => Result,
   rules: unknown,

@@ -2,15 +2,28 @@ import type { ObservedTransition, RoleMachine } from '#simulator/stepper';
 
 /** The state machines of a protocol's roles. */
 export interface RoleStatecharts<S = unknown> {
-  /** By role, in the order in which they are shown. */
+  /** Each role's state machine, in the order in which they are shown. */
   readonly machines: Readonly<Record<string, RoleMachine>>;
-  /** By role. The machines' strip leaves out a role that has no summary. */
+  /**
+   * The short texts that describe each role in the strip (the compact row of state machines). A
+   * role without a summary is left out of the strip.
+   */
   readonly summaries: Readonly<Record<string, RoleSummary>>;
-  /** The places in the machines' strip, each with the roles that may take it, the preferred first. */
+  /**
+   * The positions in the strip (the compact row of state machines). Each lists the roles that may
+   * be shown there, the preferred one first.
+   */
   readonly stripPlaces: readonly (readonly string[])[];
-  /** A disk keeps these roles' states, so `getRoleStatus` may be given one in place of a server. */
+  /**
+   * The roles whose states are saved on disk. For these roles, `getRoleStatus` may be given a
+   * crashed server's disk in place of a server.
+   */
   readonly durableRoles: readonly string[];
-  /** @param taken the transitions that the server's machines for this role have just taken */
+  /**
+   * Returns the current state and the latest transitions of a server's machine for this role and
+   * slot.
+   * @param taken the transitions that the server's machines for this role have just taken
+   */
   getRoleStatus(
     role: string,
     server: S,
@@ -25,24 +38,36 @@ export interface RoleStatecharts<S = unknown> {
  */
 type TransitionReasons = Readonly<Record<string, string>>;
 
-/** How the machines' strip tells what a role does. */
+/**
+ * The short texts with which the strip (the compact row of state machines) describes what a role
+ * does.
+ */
 export interface RoleSummary {
-  /** The states of the usual path, if there are others, which are drawn above it. */
+  /**
+   * The states of the role's normal sequence. It is set only if the role has other states too,
+   * which are drawn above that sequence.
+   */
   readonly usualPath?: readonly string[];
   /** What the server does, by the name of the action. An acceptor's verb is followed by the ballot. */
   readonly verbs?: Readonly<Record<string, string>>;
   /** What is true of a server in each state, if the states' names do not say that. */
   readonly meanings?: Readonly<Record<string, string>>;
   readonly reasons: TransitionReasons;
-  /** These transitions only keep the books, so they must not hide the others. */
+  /**
+   * The reasons for transitions that only do bookkeeping. These must not displace the reasons for
+   * more important transitions in the display.
+   */
   readonly routineReasons: TransitionReasons;
 }
 
-/** The one machine that is shown for a role. */
+/**
+ * The status of the state machine that is shown for a role. A role that has several machines, such
+ * as PMMC's commanders, shows only one.
+ */
 export interface RoleStatus {
-  /** Null if there is no such machine. */
+  /** The machine's current state, or null if the server has no such machine. */
   readonly state: string | null;
-  /** Which of several machines it is, or why there is none. */
+  /** A note that says which of several machines is shown, or why there is none. */
   readonly note?: string;
   readonly taken: readonly ObservedTransition[];
 }

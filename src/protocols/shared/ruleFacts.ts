@@ -12,5 +12,5 @@ export type Tally = { count: number; majority: number };
 
 export type SlotValue = { slot: number; value: Value };
 
-/** Both ends are included. */
+/** A range of slots, including both ends. */
 export type SlotRange = { first: number; last: number };

@@ -17,18 +17,22 @@ export type ContextFacts = {
   servers?: number;
   /** The proposer's state before the event. */
   phase?: string | undefined;
-  /** The promise that caused a rejection. */
+  /** The promised ballot that made an acceptor reject the request. */
   behind?: Ballot | undefined;
   /** Whether the acceptor has lost an earlier promise. */
   forgot?: boolean;
-  /** Whether timers fire only when the user or a script says so. No time has run out then. */
+  /**
+   * Whether timers fire only when the user or a script says so. A sentence must then not claim that
+   * time has run out.
+   */
   hasManualTimers?: boolean;
   /** Whether a bug is enabled. A sentence then gives no reason that holds only for the correct rules. */
   hasBug?: boolean;
 };
 
 /**
- * Describes the rule and the comparison that triggered it. `me` is the server's name, such as "S3".
+ * A function that returns the sentence describing a rule, including the comparison that triggered
+ * it. `me` is the server's name, such as "S3".
  */
 export type Sentence<Facts> = (because: Facts & ContextFacts, me: string) => PhraseOrString;
 
@@ -39,13 +43,17 @@ export type RuleDescriptions<Facts> = {
 
 /** The description of any rule. Callers must pass it the facts that this rule reported. */
 export type RuleDescription = {
-  // As a method, it also stands for descriptions that take one rule's own facts.
+  // It is declared as a method, so that descriptions which take one rule's own facts are assignable
+  // to it.
   describe(because: RuleFacts, me: string): PhraseOrString;
 }['describe'];
 
 // ---- values and numbers --------------------------------------------------------------------------------------------
 
-/** Puts a value on one line. It is truncated and followed by its length, if that makes it shorter. */
+/**
+ * Formats a value on one line. A long value is truncated and followed by its length, if that makes
+ * the result shorter.
+ */
 export function formatShortValue(value: string): string {
   if (value === '') return 'the empty value';
   const ending = `… (${formatThousands(value.length)} characters)`;
@@ -56,22 +64,22 @@ export function formatShortValue(value: string): string {
   return `${toLine(head)}${ending}`;
 }
 
-/** "12 345", with non-breaking spaces. */
+/** Formats an integer with non-breaking spaces between the thousands, such as "12 345". */
 export function formatThousands(integer: number): string {
   return String(integer).replace(/\B(?=(\d{3})+$)/g, '\u00a0');
 }
 
 const TRUNCATED_LENGTH = 12;
 
-/** "1 scout", "0 scouts". */
+/** Formats a count with its noun, such as "1 scout" or "0 scouts". */
 export const pluralize = (count: number, noun: string): string =>
   `${count} ${count === 1 ? noun : `${noun}s`}`;
 
-/** "in 25 ms", rounded up. */
+/** Formats a delay such as "in 25 ms", rounded up. */
 export const formatCountdown = (delay: Micros): string =>
   `in ${formatThousands(Math.max(0, Math.ceil(microsToMs(delay))))}\u00a0ms`;
 
-/** "slot 3", "slots 3 to 5". */
+/** Formats a range of slots, such as "slot 3" or "slots 3 to 5". */
 export function formatSlotRange(first: number, last: number): string {
   return first === last ? `slot ${first}` : `slots ${first} to ${last}`;
 }
@@ -94,7 +102,10 @@ export function formatTally({ count, majority }: Tally): string {
     : `${count} of the ${majority} it needs`;
 }
 
-/** "3 of 5 servers" where the size of the cluster is known, else "3 servers". */
+/**
+ * Formats a count of replies as "3 of 5 servers" if the size of the cluster is known, and as "3
+ * servers" otherwise.
+ */
 export function formatCountOfServers({ count, servers }: Tally & ContextFacts): string {
   return servers ? `${count} of ${servers} servers` : pluralize(count, 'server');
 }
@@ -104,14 +115,15 @@ export const isMajority = ({ count, majority, servers = 0 }: Tally & ContextFact
   count >= majority && 2 * count > servers;
 
 /**
- * Whether a tally looks like a majority, but may not be one: a bug can count a reply twice, a stale
- * one or a rejection. A sentence leaves such a tally out.
+ * Whether a count of replies looks like a majority but may not be one, because an enabled bug can
+ * count a reply twice, a stale reply or a rejection. Captions leave such a count out.
  */
 export const isDoubtfulMajority = (because: Tally & ContextFacts): boolean =>
   because.hasBug === true && isMajority(because);
 
 /**
- * The end of a clause such as "S1 has promises from …": "2 of 3 servers, a majority", or what a bug settles for.
+ * Returns the end of a clause such as "S1 has promises from …". That is "2 of 3 servers, a
+ * majority" or, if a bug settles for fewer, "only 1 of 3 servers, but treats that as enough".
  * @param counted the words for the servers that replied
  */
 export function formatMajority(
@@ -127,12 +139,14 @@ export function formatPossessive(from: Address | null, me: string): string {
   return formatServer(from) === me ? 'its own' : `${formatServer(from)}’s`;
 }
 
-/** "S1", "S1 and S3", "S1, S2 and S3". */
+/** Joins items into a list such as "S1", "S1 and S3" or "S1, S2 and S3". */
 export function formatList(items: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
   return items.length === 0 ? 'nobody' : LIST_FORMATS[conjunction].format(items);
 }
 
-/** British English puts no comma before the conjunction. */
+/**
+ * The formatters for lists. They use British English, which puts no comma before the conjunction.
+ */
 const LIST_FORMATS = {
   and: new Intl.ListFormat('en-GB'),
   or: new Intl.ListFormat('en-GB', { type: 'disjunction' }),
@@ -151,11 +165,14 @@ export function nameValue(value: Value | null): Phrase {
   return { ...phrase`${isGet ? `“${text}”` : text}`, namedValue: value };
 }
 
-/** A log entry as a noun, where it is only now being proposed: a no-op takes the indefinite article. */
+/**
+ * Names a log entry that is only now being proposed. It is like `nameValue`, except that a no-op is
+ * called "a no-op".
+ */
 export const nameNewValue = (value: Value | null): Phrase =>
   value === NO_OP ? { ...phrase`a no-op`, namedValue: value } : nameValue(value);
 
-/** "a=1", "a=1 and b=2", "a=1, a no-op and b=2". */
+/** Names several log entries in a sentence, such as "a=1 and b=2" or "a=1, a no-op and b=2". */
 export function nameValues(values: readonly Value[]): Phrase {
   const names = values.map(nameNewValue);
   if (names.length < 2) return joinPhrases(names);
@@ -179,7 +196,7 @@ export function formatServer(server: Address | null): string {
   return server === null ? 'a server' : formatAddress(server);
 }
 
-/** "S1, S2 or S3", to follow a negation such as "has no reply from". */
+/** Formats servers as "S1, S2 or S3", to follow a negation such as "has no reply from". */
 export function formatAnyServer(servers: readonly Address[]): string {
   return formatList(servers.map(formatAddress), 'or');
 }
@@ -188,7 +205,10 @@ export function formatServers(servers: readonly Address[]): string {
   return formatList(servers.map(formatAddress));
 }
 
-/** Reads a ballot from the facts of an unknown rule. */
+/**
+ * Returns a fact as a ballot, or null if it is not one. Use it for the facts of a rule whose type
+ * is not known.
+ */
 export function readBallot(fact: Json | undefined): Ballot | null {
   if (typeof fact !== 'object' || fact === null || !('round' in fact) || !('server' in fact))
     return null;

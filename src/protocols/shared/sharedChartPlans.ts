@@ -1,6 +1,9 @@
 import type { ChartPlan } from './chartPlan.ts';
 
-/** The places for two states that lead to each other. */
+/**
+ * Returns the state chart's layout for a machine with two states, each of which has a transition to
+ * the other.
+ */
 export function placeTwoWayPair(first: string, second: string): Pick<ChartPlan, 'across' | 'down'> {
   const forth = `${first} > ${second}`;
   const back = `${second} > ${first}`;
@@ -22,7 +25,10 @@ export function placeTwoWayPair(first: string, second: string): Pick<ChartPlan, 
   };
 }
 
-/** The acceptors of Multi-Paxos and PMMC make one promise for the whole log, by the same rules. */
+/**
+ * The state chart's layout and labels for an acceptor. Multi-Paxos and PMMC share it, because their
+ * acceptors both make one promise for the whole log, by the same rules.
+ */
 export const LOG_ACCEPTOR_PLAN: Omit<ChartPlan, 'source'> = {
   words: {
     'ballot > own': 'higher prepare',

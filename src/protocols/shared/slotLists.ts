@@ -11,7 +11,10 @@ export interface SlotList<T> {
 
 const MAX_SHOWN_ENTRIES = 4;
 
-/** `entries` must be sorted by slot. */
+/**
+ * Returns up to four entries around `currentSlot`, with the number omitted on each side. `entries`
+ * must be sorted by slot.
+ */
 export function getEntriesAroundSlot<T>(
   entries: readonly SlotEntry<T>[],
   currentSlot: number,

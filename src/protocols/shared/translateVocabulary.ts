@@ -50,7 +50,11 @@ const PAPER_TERMS_PATTERN = new RegExp(
   'gi',
 );
 
-/** Use only on built-in text. Text written by users must stay unchanged. */
+/**
+ * Translates a text from the papers' terms into the given vocabulary, such as "decided" into
+ * DSLabs' "chosen". Use it only on built-in text, because text written by users must stay
+ * unchanged.
+ */
 export function translateVocabulary(text: string, vocabulary: VocabularyName): string {
   if (vocabulary === 'papers') return text;
   return text.replace(PAPER_TERMS_PATTERN, (term) => {

@@ -8,8 +8,8 @@ import type { Value } from './value.ts';
 /** A compact label for a log cell, distinguishable without colour. */
 export interface LogEntryLabel {
   /**
-   * `a=1` for a put, `a+=1` an append, `get a`, `no-op`, and `use S2,S3,S5` for new acceptors. Other
-   * values are unchanged.
+   * The label's text: `a=1` for a put, `a+=1` for an append, `get a`, `no-op`, or `use S2,S3,S5`
+   * for new acceptors. Other values are unchanged.
    */
   readonly text: string;
   /** The clerk's name, such as "C1"; null if no clerk sent it. */
@@ -28,13 +28,19 @@ export function getLogEntryLabel(value: Value): LogEntryLabel {
   return { text, owner: formatAddress(clerk) };
 }
 
-/** A shortened key keeps this much, with its ellipsis, or a third of a very short label. */
+/**
+ * The length, including the ellipsis, below which a key is not shortened. In a very short label,
+ * the limit is a third of the label instead.
+ */
 const MIN_KEY_LENGTH = 4;
 
 const fitText = (text: string, maxLength: number): string =>
   text.length > maxLength ? shortenText(text, maxLength - 1) : text;
 
-/** An entry's label within a length. The key gives way first, since the values tell requests apart. */
+/**
+ * Returns a log entry's label, shortened to at most `maxLength` characters. The key is shortened
+ * first, because it is the values that distinguish requests.
+ */
 export function shortenEntryLabel(value: Value, maxLength: number): string {
   const { text } = getLogEntryLabel(value);
   if (text.length <= maxLength) return text || '""';
@@ -47,7 +53,10 @@ export function shortenEntryLabel(value: Value, maxLength: number): string {
   return `${key}${operator}${fitText(operation.value, room - key.length)}`;
 }
 
-/** For use inside a sentence. */
+/**
+ * Formats a log entry briefly for use inside a sentence, followed by its client if it has one, as
+ * in "a=x C1".
+ */
 export function formatShortEntry(value: Value): string {
   const { text, owner } = getLogEntryLabel(value);
   if (decodeReconfiguration(value)) return text;

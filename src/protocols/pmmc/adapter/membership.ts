@@ -6,8 +6,8 @@ import { getConfigurationAt, type PmmcConfiguration } from '../configuration.ts'
 import type { PmmcRecords } from '../server.ts';
 
 /**
- * Uses the configuration stored with any vote in the slot. Before the first vote, uses the log of
- * the most advanced replica.
+ * Returns the acceptors of a slot, from the configuration stored with any vote in that slot. Before
+ * the first vote, it uses the log of the most advanced replica.
  */
 export function getPmmcAcceptorsAt(world: ClusterWorld, slot: number): readonly Address[] {
   for (const { acceptor } of listRecords(world)) {
@@ -24,7 +24,10 @@ export function getPmmcAcceptorsAt(world: ClusterWorld, slot: number): readonly 
 export const getPmmcConfigurations = (world: ClusterWorld): readonly PmmcConfiguration[] =>
   findFurthestReplica(world)?.configurations ?? [];
 
-/** Whether only slots that a replica has already applied have this server among their leaders. */
+/**
+ * Whether reconfiguration has left this server nothing to lead. That is so if it is a leader only
+ * for slots that some replica has already applied.
+ */
 export function hasRetired(world: ClusterWorld, server: Address): boolean {
   const replica = findFurthestReplica(world);
   if (!replica) return false;

@@ -2,7 +2,7 @@ import type { PmmcCall, PmmcMessage, PmmcRecords, PmmcServer } from '../index.ts
 import type { PmmcKvState } from '../kv/server.ts';
 import type { PmmcOptions } from './options.ts';
 
-/** Has a key/value service if the cluster has clerks. */
+/** The state of a PMMC server. It has a key/value service if the cluster has clerks. */
 export type PmmcServerState = PmmcServer & { readonly service?: PmmcKvState };
 
 export interface PmmcTypes {

@@ -8,8 +8,9 @@ import { type PmmcServer, SERVER_RULES, type ServerRules } from '../server.ts';
 import type { PmmcSettings } from '../settings.ts';
 import { createEarlyLeaseHolder, EARLY_LEASE_RULES } from './lease.ts';
 
-// How earlier editions depart from the rules of the latest. Stored runs replay with them. A
-// transition that exists only in some editions says so in its `meta`.
+// This file has the rules in which earlier editions (versions of the protocol's behaviour) differ
+// from the latest. Saved runs are replayed with their own edition's rules. A transition that exists
+// only in some editions says so in its `meta`.
 
 interface EditionOverrides {
   readonly replica?: Partial<ReplicaRules>;
@@ -39,7 +40,10 @@ export function getEditionOverrides(edition: Edition): EditionOverrides {
   return edition < 3 ? BEFORE_EDITION_3 : {};
 }
 
-/** Digests cover every field, so the state has none of those that belong to edition 3. */
+/**
+ * Creates a server for editions 1 and 2 of the protocol. Its state must have none of the fields
+ * that edition 3 added, because a run's digest covers every field.
+ */
 function createEarlyServer(config: ActorConfig, settings: PmmcSettings): PmmcServer {
   const { edition: _edition, ...server } = SERVER_RULES.create(config, settings);
   const { replica, tenant, pace } = server;

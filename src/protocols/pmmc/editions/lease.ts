@@ -57,13 +57,17 @@ export const EARLY_LEASE_RULES: LeaseRules = {
   },
 };
 
-/** A replica whose lease runs out pauses before it asks again. */
+/** Gives up an expired lease, and pauses before the replica asks for it again. */
 export function expireAndPause(holder: LeaseHolderContext): HolderUpdate {
   const { outbox } = pauseRequests(holder);
   return { granted: 0, upTo: null, outbox: [explainRule('lease.lapse', {}), ...outbox] };
 }
 
-/** The first acceptors cannot tell what later ones have accepted, so a reconfiguration ends local reads. */
+/**
+ * Whether a lease from before edition 3 of the protocol no longer allows local reads, because of a
+ * reconfiguration. That lease is always granted by the first configuration's acceptors, which
+ * cannot know what later acceptors have accepted.
+ */
 export function isLeaseStranded(
   { term }: LeaseHolderContext,
   { configurations }: ReplicaContext,

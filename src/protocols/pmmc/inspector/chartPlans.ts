@@ -9,7 +9,11 @@ const replica: ChartPlan = {
   down: { states: { serving: { at: [0, 0], discs: 'below' } } },
 };
 
-/** A preempted leader waits or backs off, as its policy says, so the two states share their place. */
+/**
+ * Returns the state chart's arrows into and out of the leader's states "waiting" and "backing off".
+ * A preempted leader uses only one of the two, depending on its policy, so they share one position
+ * and the same routes.
+ */
 const routeDetour = (into: Route, back: Route): Record<string, Route> => ({
   'frame > waiting': into,
   'frame > backing off': into,
@@ -67,7 +71,10 @@ const leader: ChartPlan = {
   },
 };
 
-/** A scout or a commander waits for a majority, and then ends in one of three ways. */
+/**
+ * Returns the state chart's layout for a scout or a commander. Each waits for a majority, and then
+ * ends in one of three states: `success`, preempted or stopped.
+ */
 const placeEnds = (success: string): Pick<ChartPlan, 'across' | 'down'> => ({
   across: {
     states: {

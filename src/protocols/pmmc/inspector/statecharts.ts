@@ -37,8 +37,9 @@ export const statecharts: RoleStatecharts<PmmcServer> = {
 };
 
 /**
- * Of a leader's scouts or commanders, the wanted one. If any will do, one that has just acted or is running.
- * One that has just finished is no longer on the server, but still in `taken`.
+ * Picks which of a leader's scouts or commanders to show, and returns its status. That is the one
+ * named `wanted` or, without a name, one that has just acted or is running. One that has just
+ * finished is no longer on the server, but is still found in `taken`.
  */
 function pickOne<C>(
   running: readonly RoleState<C>[],

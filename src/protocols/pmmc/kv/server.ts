@@ -43,8 +43,8 @@ interface DurableServer {
 export type PmmcKvActor = Actor<PmmcKvServer, PmmcMessage | KvMessage, PmmcCall>;
 
 /**
- * The replicated state machine. A clerk sends to all replicas, each replies after performing the
- * command, and the clerk uses the first reply.
+ * Adds the key/value service to a PMMC server. A clerk sends to all replicas, each replies after
+ * performing the command, and the clerk uses the first reply.
  */
 export function createPmmcKvServer(paxos: PmmcActor): PmmcKvActor {
   /** Performs the slots that became ready in this step. */
@@ -103,7 +103,10 @@ export function createPmmcKvServer(paxos: PmmcActor): PmmcKvActor {
   };
 }
 
-/** At most once: a repeated command is skipped without a reply. */
+/**
+ * Applies one decided command to the key/value store, at most once. A repeated command is skipped
+ * without a reply.
+ */
 function perform(
   service: PmmcKvState,
   slot: number,

@@ -57,7 +57,10 @@ export function getSlotView(server: Server, slot: number): SlotView {
   };
 }
 
-/** Null if the server has no leader role. */
+/**
+ * Returns a PMMC leader's state in the form that the views use for Multi-Paxos, or null if the
+ * server has no leader role.
+ */
 function leadershipOf(
   { self, leader, scouts }: PmmcServer,
   { getDeadline }: Server,

@@ -5,7 +5,10 @@ import { describeProgress, NO_PROGRESS_HEARD } from '../../shared/presenterHelpe
 import { countNeededReplicas } from '../garbageCollection.ts';
 import type { PmmcTypes } from './types.ts';
 
-/** A replica keeps its decisions, so the line is only about the acceptor's votes. */
+/**
+ * The texts for the log diagram's marker at the first slot that is not garbage-collected. In PMMC a
+ * replica keeps its decisions, so the marker is only about the acceptor's votes.
+ */
 const FIRST_VOTE = {
   label: 'Votes from',
   clause: 'it keeps its votes from slot',

@@ -13,7 +13,10 @@ import { getPmmcMessageSlots, type PmmcMessage, type PmmcMessageKind } from '../
 const isRejection = (message: PmmcMessage): boolean =>
   pmmcProtocol.getMessageCategory(message) === 'reject';
 
-/** For kinds that their category does not describe well. */
+/**
+ * The display names of the kinds of message that the name of their general category does not
+ * describe well.
+ */
 const NAMES: Partial<Record<PmmcMessageKind, string>> = {
   propose: 'propose',
   ping: 'ping',

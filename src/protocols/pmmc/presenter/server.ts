@@ -40,7 +40,10 @@ export function describeServer(server: ServerContext<PmmcTypes>, slot: number): 
   };
 }
 
-/** The fewest promises with which the newest scout returns. */
+/**
+ * Returns the number of promises that the server's newest scout needs in order to finish, with the
+ * enabled bugs taken into account.
+ */
 function countPromisesNeeded({ state, withEnabledBugs }: ServerContext<PmmcTypes>): number {
   const scout = state?.scouts.at(-1)?.context;
   if (!scout) return 1;

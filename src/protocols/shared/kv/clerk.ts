@@ -6,7 +6,10 @@ import type { KvMessage } from './messages.ts';
 
 export type ClerkState = RoleState<ClerkContext>;
 
-/** The lab's clerk: one outstanding call, retried at each server in turn until it is answered. */
+/**
+ * The clerk (a client of the key/value service) as an XState machine. It has one outstanding call,
+ * which it retries until a server answers.
+ */
 const CLERK = {
   id: 'clerk',
   initial: 'idle',

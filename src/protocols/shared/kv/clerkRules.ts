@@ -9,7 +9,9 @@ import type { KvRequest } from './operation.ts';
 import { encodeOperation, type KvOperation } from './operation.ts';
 import { explainRule } from './ruleFacts.ts';
 
-/** A clerk has at most one outstanding call; later ones are queued. */
+/**
+ * A call that a clerk is to make. A clerk has at most one outstanding call, and queues later ones.
+ */
 export interface QueuedCall extends KvRequest {
   /** The servers to try, in order. */
   readonly servers: readonly Address[];
@@ -118,10 +120,16 @@ export function enqueueCall(clerk: ClerkContext, { call }: ClerkCallEvent): Upda
   };
 }
 
-/** The server may be down, slow or partitioned, and may already have applied the operation. */
+/**
+ * Resends the outstanding call after a timeout. The server that did not answer may be down, slow or
+ * partitioned, and may already have applied the operation.
+ */
 export const retryCall = (clerk: ClerkContext): Update => retryAt(clerk, clerk.servers);
 
-/** Retries at other servers, beginning with the first. Queued calls that were for the same servers follow. */
+/**
+ * Retries the outstanding call at other servers, beginning with the first of them. Queued calls
+ * that were addressed to the same old servers are redirected too.
+ */
 export function redirectCalls(clerk: ClerkContext, { servers }: ClerkRedirectEvent): Update {
   let { queue } = clerk;
   forEachEntry(clerk.queue, (call, id) => {
@@ -161,7 +169,10 @@ export function finishCall(clerk: ClerkContext, { from, result }: ClerkReplyEven
   };
 }
 
-/** The next call implicitly acknowledges the one that just returned. */
+/**
+ * Completes the outstanding call and starts the next queued one. The next call implicitly
+ * acknowledges the one that just returned.
+ */
 export function finishAndCallNext(clerk: ClerkContext, event: ClerkReplyEvent): Update {
   const finished = finishCall(clerk, event);
   const begun = callNext(clerk);
@@ -174,7 +185,7 @@ export function nextCallHasPause(clerk: ClerkContext): boolean {
   return (nextCall(clerk)?.pauseMs ?? 0) > 0;
 }
 
-/** Workload clients pause between a reply and their next call. */
+/** Completes the outstanding call, and waits for the next call's think time before making it. */
 export function finishAndPause(clerk: ClerkContext, event: ClerkReplyEvent): Update {
   const finished = finishCall(clerk, event);
   const pause = nextCall(clerk)?.pauseMs ?? 0;

@@ -3,7 +3,10 @@ import type { Effect } from '#simulator/actor';
 import type { Address } from '#simulator/address';
 import type { KvOperation, OperationId } from './operation.ts';
 
-/** `attempt` counts from 0 and exists only to give each retry its own random delay and loss. */
+/**
+ * A clerk's request to a server. `attempt` counts from 0, and exists only to give each retry its
+ * own random delay and loss.
+ */
 export interface KvRequestMessage {
   readonly kind: 'request';
   readonly operation: KvOperation;
@@ -20,7 +23,10 @@ export interface KvReplyMessage {
 
 export type KvMessage = KvRequestMessage | KvReplyMessage;
 
-/** Keys the message's random delay and loss. */
+/**
+ * Returns a number that identifies a clerk's request or the reply to it. The message's random delay
+ * and loss are derived from it.
+ */
 export function getKvMessageIdentity(message: KvMessage): number {
   const id = message.kind === 'request' ? message.operation.id : message.id;
   return keyedHash(message.kind, id, message.attempt);

@@ -4,7 +4,7 @@ import type { Value } from '../value.ts';
 
 export type OperationKind = 'get' | 'put' | 'append';
 
-/** `value` is '' for a get. */
+/** An operation on the key/value store. `value` is '' for a get. */
 export interface KvRequest {
   readonly op: OperationKind;
   readonly key: string;
@@ -18,8 +18,8 @@ export interface KvOperation extends KvRequest {
 }
 
 /**
- * The numbers of the clients whose requests are in the log with which a run begins. These clients
- * have left, and no client of a run has such a number.
+ * The range of client numbers reserved for the requests in a log that was set up before the run
+ * began. Those clients are gone, and no client of a run has such a number.
  */
 export const FORMER_CLERKS = { first: 31, last: 99 } as const;
 
@@ -40,7 +40,10 @@ export function encodeOperation({ op, key, value, clerk, id }: KvOperation): Val
   return `${op}(${JSON.stringify(list).slice(1, -1)}) ${formatAddress(clerk)}.${id}`;
 }
 
-/** Null for a no-op or any other text that is not an encoded operation. */
+/**
+ * Decodes a log entry into an operation. Returns null for a no-op or any other text that is not an
+ * encoded operation.
+ */
 export const decodeOperation = memoize(parse, 100);
 
 function parse(entry: Value): KvOperation | null {
@@ -70,7 +73,7 @@ function parseStringArray(json: string): readonly string[] | null {
 
 export type OperationId = Pick<KvOperation, 'clerk' | 'id'>;
 
-/** For example, "C1.3". */
+/** Formats an operation's clerk and number, such as "C1.3". */
 export const formatOperationId = ({ clerk, id }: OperationId): string =>
   `${formatAddress(clerk)}.${id}`;
 

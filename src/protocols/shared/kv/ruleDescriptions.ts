@@ -74,7 +74,10 @@ export const KV_RULE_DESCRIPTIONS: RuleDescriptions<KvRuleFacts> = {
       : phrase`${me} skips slot ${slot}: ${formatCall(operation)} appears earlier in the log and is applied only once.`,
 };
 
-/** Null if the rule is not a clerk or replica rule. */
+/**
+ * Returns the sentence that describes a rule of a clerk or a key/value server, or null for any
+ * other rule.
+ */
 export function describeKvRule(
   rule: string,
   because: RuleFacts,
@@ -87,7 +90,10 @@ export function describeKvRule(
 const formatCall = (encoded: Value | null): PhraseOrString =>
   encoded !== null ? nameValue(encoded) : 'a request';
 
-/** "C1’s request a=1", or an entry that none of the run's clients sent. */
+/**
+ * Names a log entry in a sentence, such as "C1’s request a=1". If none of the run's clients sent
+ * the entry, no client is named.
+ */
 function formatEntry(encoded: Value): PhraseOrString {
   const operation = decodeOperation(encoded);
   return operation && !isFormerClerk(operation.clerk)
@@ -96,8 +102,8 @@ function formatEntry(encoded: Value): PhraseOrString {
 }
 
 /**
- * A clause on a request's answer, such as "a=1 succeeded" or "“get a” returns x". Under a bug a
- * write only "is answered", because it may never take effect.
+ * Returns a clause on a request's answer, such as "a=1 succeeded" or "“get a” returns x". While a
+ * bug is enabled, a write only "is answered", because it may never take effect.
  */
 export function formatAnswer(
   encoded: Value | null,
@@ -112,7 +118,10 @@ export function formatAnswer(
     : phrase`${formatCall(encoded)} finds nothing`;
 }
 
-/** A newer call shows that the clerk got the earlier reply, so an old request needs no answer. */
+/**
+ * Describes a server ignoring a clerk's old request. A newer call shows that the clerk got the
+ * earlier reply, so the old request needs no answer.
+ */
 function describeOldRequest(encoded: Value, me: string): PhraseOrString {
   const operation = decodeOperation(encoded);
   const clerk = operation ? formatAddress(operation.clerk) : 'its clerk';

@@ -18,18 +18,29 @@ export type KvRuleFacts = {
   'replica.propose': Call & { seq: number };
   'replica.proposeAgain': Call & { lost: number; seq: number };
   'replica.pending': Call;
-  /** A bug can take the reply from elsewhere than the cache. Run hashes cover the rule id. */
+  /**
+   * A replica recognizes a request as a duplicate. `source` says where its reply came from:
+   * normally the cache, but a bug can use the store or an undecided proposal. Those bugs report
+   * this same rule, because a new rule id would change the hash that identifies a run.
+   */
   'replica.duplicate': Call & { isLatest: boolean; source?: 'cache' | 'store' | 'proposal' };
   'replica.heard': { max: number; applied: number };
   'replica.poll': { waitsFor: number; pollMs: number; max: number };
   'replica.apply': Call & { seq: number };
   'replica.skipRepeated': Call & { seq: number };
   'replica.fillHole': { seq: number; waitedMs: number };
-  /** Only a bug sets `repliesEarly` or `isUnanswered`. */
+  /**
+   * A leader takes a client's request. Only a bug sets `repliesEarly`, or `isUnanswered` in the
+   * next rule.
+   */
   'service.take': Call & { repliesEarly?: boolean };
   'service.duplicate': Call & { isLatest: boolean; isUnanswered?: boolean };
   'service.apply': Call & { slot: number };
-  /** A bug can apply the duplicate anyway. The rule id stays the same, since run hashes cover it. */
+  /**
+   * A server skips a command that appeared earlier in the log. `appliedAgain` means that a bug
+   * applied it anyway. That bug reports this same rule, because a new rule id would change the hash
+   * that identifies a run.
+   */
   'service.skipRepeated': Call & { slot: number; appliedAgain?: boolean };
 };
 

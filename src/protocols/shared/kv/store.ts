@@ -3,7 +3,8 @@ import type { Address } from '#simulator/address';
 import type { KvOperation } from './operation.ts';
 
 /**
- * Sorted by key. Pairs rather than an object, because a key can be any text, including `__proto__`.
+ * The contents of the key/value store, sorted by key. They are pairs rather than an object, because
+ * a key can be any text, including `__proto__`.
  */
 export type KvDatabase = readonly (readonly [key: string, value: string])[];
 
@@ -12,8 +13,8 @@ export interface ClerkSession {
   readonly clerk: Address;
   readonly id: number;
   /**
-   * For a get, the value, or null if the key is absent. For a put, ''. For an append, '' unless
-   * appends return the new value.
+   * The operation's result. For a get, it is the value, or null if the key is absent. For a put, it
+   * is ''. For an append, it is '' unless appends return the new value.
    */
   readonly result: string | null;
 }
@@ -22,8 +23,8 @@ export interface ClerkSession {
 export interface KvState {
   readonly database: KvDatabase;
   /**
-   * One entry per clerk. A clerk's next call acknowledges the previous one, whose result is then
-   * dropped.
+   * The latest applied operation of each clerk, for detecting duplicates. A clerk's next call
+   * acknowledges the previous one, whose result is then dropped.
    */
   readonly sessions: readonly ClerkSession[];
 }
@@ -72,7 +73,7 @@ export function applyOperation(
   return executeOperation(state, operation, appendAnswer, withLatestSession);
 }
 
-/** Replaces the clerk's previous session. */
+/** Returns the sessions with `latest` in place of its clerk's previous session. */
 export function withLatestSession(
   sessions: readonly ClerkSession[],
   latest: ClerkSession,
