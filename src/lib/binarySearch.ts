@@ -1,6 +1,6 @@
 /**
- * The first index below `count` for which `predicate` is true, or `count` if there is none. It must
- * be true for all later indexes too.
+ * Returns the first index below `count` for which `predicate` is true, or `count` if there is none.
+ * The predicate must also be true for all later indexes.
  */
 export function binarySearchFirst(count: number, predicate: (index: number) => boolean): number {
   let low = 0;

@@ -7,7 +7,10 @@ export type DecodedText =
 export const createDecoder = (head: Uint8Array, options?: { fatal: boolean }): TextDecoder =>
   new TextDecoder(getBOMEncoding(head) ?? 'utf-8', options);
 
-/** Read as UTF-8, such a text has a zero after every letter. */
+/**
+ * Whether a text that was decoded as UTF-8 looks like UTF-16 without a byte-order mark. Such a text
+ * has a zero character after every letter.
+ */
 export const isUnmarkedUtf16 = (text: string): boolean => /^\0?([^\0]\0){2}/.test(text);
 
 export const UNMARKED_UTF16 = 'this is UTF-16 without a byte-order mark: save the file as UTF-8';

@@ -1,4 +1,7 @@
-/** A running 64-bit hash of text (two FNV-1a lanes), identical in Node and in every browser. */
+/**
+ * A running 64-bit hash of text, made of two 32-bit hashes in the style of FNV-1a. It is identical
+ * in Node and in every browser.
+ */
 export interface Digest {
   readonly high: number;
   readonly low: number;
@@ -17,7 +20,7 @@ export function updateDigest(digest: Digest, text: string): Digest {
   return { high: Math.imul(high ^ 0x1f, 0x01000193), low: Math.imul(low ^ 0x1f, 0x85ebca6b) };
 }
 
-/** Sixteen hexadecimal digits. */
+/** Formats a digest as sixteen hexadecimal digits. */
 export function digestToHex(digest: Digest): string {
   const hex = (word: number) => (word >>> 0).toString(16).padStart(8, '0');
   return hex(digest.high) + hex(digest.low);

@@ -45,6 +45,9 @@ export const getBoxAround = ({ x, y }: Point, { width, height }: Size): Box => (
   height,
 });
 
-/** `min` wins if the bounds cross. */
+/**
+ * Limits a value to the range from `min` to `max`. If `min` is greater than `max`, it returns
+ * `min`.
+ */
 export const clamp = (value: number, min: number, max: number): number =>
   Math.max(min, Math.min(max, value));

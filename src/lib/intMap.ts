@@ -1,7 +1,8 @@
 /**
- * An immutable map with non-negative integer keys, designed for log slots: dense runs, gaps and a
- * garbage-collected prefix. It is plain JSON (a sorted list of chunks), so a world containing it
- * can be stored and compared. An update copies one chunk and the chunk list, and shares the rest.
+ * An immutable map with non-negative integer keys. It is designed for log slots, which have dense
+ * ranges, gaps and a garbage-collected prefix. It is plain JSON (a sorted list of chunks), so a
+ * simulation state that contains it can be stored and compared. An update copies one chunk and the
+ * chunk list, and shares the rest.
  */
 export interface IntMap<T> {
   readonly size: number;
@@ -176,8 +177,8 @@ interface Update {
 }
 
 /**
- * A ring buffer of the latest updates. The checks compare a map with its version before the
- * current step many times, and this spares them a scan of the whole log.
+ * A ring buffer of the latest calls of `setAt`. The safety checks often compare a map with its
+ * version before the current step, and this buffer lets them skip the unchanged part of the log.
  */
 const recentUpdates: Update[] = [];
 const MAX_RECENT_UPDATES = 16;
@@ -188,7 +189,7 @@ function rememberUpdate(update: Update): void {
   nextUpdate = (nextUpdate + 1) % MAX_RECENT_UPDATES;
 }
 
-/** A number of leading chunks that both lists share. There may be more. */
+/** Returns a lower bound on the number of leading chunks that both lists share. */
 function countSharedChunks(before: ChunkList, after: ChunkList): number {
   let version = after;
   let lowestChanged = after.length;

@@ -1,6 +1,6 @@
 /** A JSON syntax error with a message meant for the file's author. */
 export class JsonSyntaxError extends Error {
-  /** The text ends in the middle of a value. */
+  /** Whether the text ends in the middle of a value. */
   readonly isTruncated: boolean;
   /** Character offset of the error; null if it concerns the whole text. */
   readonly at: number | null;
@@ -11,7 +11,7 @@ export class JsonSyntaxError extends Error {
     this.isTruncated = isCut;
   }
 
-  /** The message and its location, on one line. */
+  /** Formats the error's message and its location in `text` on one line. */
   formatLine(text: string): string {
     if (this.at === null) return this.message;
     return `not JSON: ${this.message} (${formatLocation(text, this.at)})`;
@@ -39,12 +39,16 @@ export function parseJsonAt(text: string, at: number): { value: unknown; end: nu
   return { value: parseValue(reader, 0), end: reader.at };
 }
 
-/** Longer text may be nested so deeply that the native parser would use much memory on it. */
+/**
+ * The maximum length of a text that is passed to `JSON.parse`. A longer text may be nested so
+ * deeply that parsing it would use a lot of memory.
+ */
 const MAX_NATIVE_LENGTH = 65_536;
 
 /**
- * The same as {@link parseJsonAt}, but several times faster for an object that fills the rest of its
- * line. It scans that line, so call it only for a line's first value.
+ * Like {@link parseJsonAt}, parses one value starting at `at`, but is several times faster for an
+ * object that fills the rest of its line. It scans that whole line, so call it only for a line's
+ * first value.
  * @throws JsonSyntaxError
  */
 export function parseJsonLineAt(text: string, at: number): { value: unknown; end: number } {
@@ -56,15 +60,25 @@ export function parseJsonLineAt(text: string, at: number): { value: unknown; end
   return value ? { value, end } : parseJsonAt(text, at);
 }
 
-/** An integer that may exceed 2^53. If the match is inside a string, quoting it is a syntax error. */
+/**
+ * Matches an integer that may exceed 2^53, so that it can be quoted before `JSON.parse` rounds it.
+ * A false match inside a string is safe, because quoting it causes a syntax error, and our own
+ * parser then takes over.
+ */
 const LONG_INTEGER = /([:,[]\s*)(-?(?:9\d{15}|[1-9]\d{16,}))(?=\s*[,\]}])/g;
-/** Rules it out at half the cost. */
+/**
+ * A quick test for whether a text may contain an integer above 2^53. It rules that out at half the
+ * cost of `LONG_INTEGER`.
+ */
 const LONG_DIGITS = /\b(?:9|\d\d)\d{15}/;
 
 const quoteIfRounded = (match: string, before: string, digits: string): string =>
   isRounded(digits) ? `${before}"${digits}"` : match;
 
-/** Null unless the result is certain to be that of our own reader, which also words the errors. */
+/**
+ * Parses an object with `JSON.parse`, for speed. Returns null unless the result is certain to equal
+ * that of our own parser, which then takes over and also produces the error messages.
+ */
 function parseNatively(text: string): object | null {
   try {
     const exact = LONG_DIGITS.test(text) ? text.replace(LONG_INTEGER, quoteIfRounded) : text;
@@ -76,7 +90,9 @@ function parseNatively(text: string): object | null {
   }
 }
 
-/** Infinite if the value is nested too deeply. */
+/**
+ * Counts the keys of all objects in a value. Returns Infinity if the value is nested too deeply.
+ */
 function countKeys(value: object, depth: number): number {
   if (depth === MAX_DEPTH) return Number.POSITIVE_INFINITY;
   const parts: unknown[] = Object.values(value);
@@ -86,7 +102,10 @@ function countKeys(value: object, depth: number): number {
   return count;
 }
 
-/** The colons that follow a quote. Those are all keys, and rarely a part of a string. */
+/**
+ * Returns an upper bound on the number of keys in a JSON text, by counting the colons that follow a
+ * quote. Such a colon can also be inside a string, but that is rare.
+ */
 function countPossibleKeys(text: string): number {
   let count = 0;
   for (let colon = text.indexOf(':'); colon >= 0; colon = text.indexOf(':', colon + 1)) {
@@ -97,7 +116,10 @@ function countPossibleKeys(text: string): number {
   return count;
 }
 
-/** "line 5, column 3", or "column 3" for single-line text. */
+/**
+ * Formats an offset in a text as "line 5, column 3", or as "column 3" if the text has only one
+ * line.
+ */
 function formatLocation(text: string, at: number): string {
   const before = text.slice(0, at).split('\n');
   const column = `column ${(before.at(-1) ?? '').length + 1}`;

@@ -1,4 +1,7 @@
-/** No real character takes more UTF-16 code units than this. */
+/**
+ * The maximum length of one visible character (grapheme), in UTF-16 code units. No real character
+ * is longer.
+ */
 const MAX_CHARACTER_LENGTH = 32;
 
 /**
@@ -12,10 +15,16 @@ export function shortenText(text: string, length: number): string {
   return kept === text ? text : `${kept}…`;
 }
 
-/** Creating a segmenter is slow, so that is done once, and only for a text that needs it. */
+/**
+ * The shared grapheme segmenter. Creating one is slow, so it is created only once, and only when a
+ * text needs it.
+ */
 let segmenter: Intl.Segmenter | undefined;
 
-/** Firefox before version 125 has no segmenter, so it gets code points. */
+/**
+ * Splits a text into visible characters (graphemes). Firefox before version 125 has no
+ * `Intl.Segmenter`, so there it splits into code points.
+ */
 function splitCharacters(text: string): readonly string[] {
   const isAscii = /^[ -~]*$/.test(text);
   if (isAscii || !Intl.Segmenter) return [...text];

@@ -36,7 +36,10 @@ export interface TextSections {
   readonly sections: readonly { readonly heading: string; readonly text: string }[];
 }
 
-/** A subheading is a line that starts with "## ". */
+/**
+ * Splits Markdown into its opening text and its sections. Each section begins at a line that starts
+ * with "## ".
+ */
 export function splitAtSubheadings(text: string): TextSections {
   const [opening = '', ...parts] = text.split(/^## (.+)$/m);
   const sections = parts.flatMap((heading, i) =>

@@ -25,9 +25,16 @@ export function toAsciiDigits(text: string): string {
 /** Digits in groups of three, with the same separator between all groups, as in 10,000 or 10.000. */
 const THOUSANDS = /^[1-9]\d{0,2}([,.'’٬])\d{3}(\1\d{3})*$/;
 const DECIMAL = /^(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
-/** Spaces between thousands, as the page writes them. */
+/**
+ * Matches a space between groups of thousands, as in 10 000. The app itself formats numbers that
+ * way.
+ */
 const THOUSANDS_SPACE = /(?<=\d)\s(?=\d{3}(?!\d))/g;
-/** 1,500 and 1.500 are each one and a half in some countries. 0,125 and 1234.567 have only one reading. */
+/**
+ * Matches a separator that could mark either thousands or decimals. For example, 1,500 and 1.500
+ * each mean one and a half in some countries, whereas 0,125 and 1234.567 can be read in only one
+ * way.
+ */
 const AMBIGUOUS_SEPARATOR = /(?<!^0),\d{3}(?!\d)|^[1-9]\d{0,2}(\.\d{3})+(?!\d)/;
 
 /** The unit that a field's label shows, and that may be typed after its number. */
@@ -38,7 +45,10 @@ function normalize(text: string, unit?: Unit): string {
   return unit && typed.toLowerCase().endsWith(unit) ? typed.slice(0, -unit.length).trim() : typed;
 }
 
-/** Reads a field of whole numbers, in which 10,000 and 10.000 are both 10000. NaN for anything else. */
+/**
+ * Parses the text of an input field for whole numbers, in which 10,000 and 10.000 both mean 10000.
+ * Returns NaN if the text is not a whole number.
+ */
 export function parseWholeNumber(text: string, unit?: Unit): number {
   const typed = normalize(text, unit);
   if (THOUSANDS.test(typed)) return Number(typed.replace(/\D/g, ''));
@@ -48,13 +58,19 @@ export function parseWholeNumber(text: string, unit?: Unit): number {
   return Number.isInteger(number) && !mayBeMistyped ? number : Number.NaN;
 }
 
-/** Reads a field that takes fractions, with a decimal point or comma. NaN if it is no number from 0 up, or ambiguous. */
+/**
+ * Parses the text of an input field that allows fractions, with either a decimal point or a decimal
+ * comma. Returns NaN if the text is not a non-negative number, or is ambiguous.
+ */
 export function parseDecimalNumber(text: string, unit?: Unit): number {
   const typed = normalize(text, unit).replace(',', '.');
   return DECIMAL.test(typed) && describeAmbiguity(text, unit) === null ? Number(typed) : Number.NaN;
 }
 
-/** Why `parseDecimalNumber` refuses a text such as 1,500 or 1.500, and what to type instead. Null if it has no such separator. */
+/**
+ * Returns an error message that says why `parseDecimalNumber` rejects a text such as 1,500 or
+ * 1.500, and what to type instead. Returns null if the text has no ambiguous separator.
+ */
 export function describeAmbiguity(text: string, unit?: Unit): string | null {
   const typed = normalize(text, unit);
   if (!/^[\d,.]+$/.test(typed) || !AMBIGUOUS_SEPARATOR.test(typed)) return null;
@@ -65,7 +81,10 @@ export function describeAmbiguity(text: string, unit?: Unit): string | null {
   return `“${typed}” is ambiguous. Type ${Number(thousands)} or ${plain}.`;
 }
 
-/** Says that a number is followed by another unit than its field's, as in "2 s". Null if it is not. */
+/**
+ * Returns an error message if a typed number is followed by a unit other than `unit`, such as "2 s"
+ * in a field for milliseconds. Otherwise returns null.
+ */
 export function describeWrongUnit(text: string, unit: Unit): string | null {
   const other = /^[\d,.]+\s*([\p{L}%]+)$/u.exec(normalize(text, unit))?.[1];
   return other ? `Type the number in ${unit}, not in “${other}”.` : null;

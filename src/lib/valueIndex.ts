@@ -3,7 +3,11 @@ import { changedKeys, emptyIntMap, getAt, type IntMap } from './intMap.ts';
 /** Finds the highest key that holds a value, or -1. */
 export type ValueIndex<T> = (map: IntMap<T>, value: T) => number;
 
-/** Accepts any map, and is fast when it shares most of its entries with the one passed before. */
+/**
+ * Creates a function that finds the highest key with a given value in a map. The function accepts
+ * any map, and is fast if the map shares most of its entries with the previous one that it was
+ * given.
+ */
 export function createValueIndex<T>(): ValueIndex<T> {
   let indexed = emptyIntMap<T>();
   // Most values have one key, which is stored without a list to save memory.

@@ -8,7 +8,7 @@ export type Address = number;
 export const APPLICATION_ADDRESS: Address = 0;
 export const CLERK_ADDRESS_BASE: Address = 100;
 
-/** "S3", "C1", or "the application". */
+/** Formats an address as "S3", "C1" or "the application". */
 export function formatAddress(address: Address): string {
   if (address === APPLICATION_ADDRESS) return 'the application';
   return address > CLERK_ADDRESS_BASE ? `C${address - CLERK_ADDRESS_BASE}` : `S${address}`;

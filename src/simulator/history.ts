@@ -12,7 +12,11 @@ export interface HistoryStep<State, Record, Finding = unknown> {
 
 /** A pure step function over any state type. */
 export interface HistoryStepper<State, Event, Record, Finding = unknown> {
-  /** @param known this step's saved findings when it is replayed, so they need not be recomputed */
+  /**
+   * Applies an event to a state.
+   * @param getKnownState the findings that were saved for this step. They are passed when the step
+   *   is replayed, so that they need not be recomputed.
+   */
   step(
     state: State,
     event: Event,
@@ -33,29 +37,41 @@ export interface History<State, Event, Record> {
   extend(snapshot: SnapshotId, event: Event): SnapshotId;
   stateAt(snapshot: SnapshotId): State;
   /**
-   * Replays towards a snapshot while there is time. Returns true once it is reached, after which
-   * {@link stateAt} is immediate.
+   * Replays events towards a snapshot for as long as `hasTime` returns true. Returns true once the
+   * snapshot is reached, after which {@link stateAt} returns it immediately.
    */
   replayTowards(snapshot: SnapshotId, hasTime: () => boolean): boolean;
   parentOf(snapshot: SnapshotId): SnapshotId | null;
   /** Number of events between the root and this snapshot. */
   eventIndexOf(snapshot: SnapshotId): number;
-  /** The event that led to this snapshot, and its record. Undefined only for the root. */
+  /**
+   * Returns the event that led to this snapshot. `recordOf` returns the record of what that event
+   * did. Both are undefined only for the root.
+   */
   eventOf(snapshot: SnapshotId): Event | undefined;
   recordOf(snapshot: SnapshotId): Record | undefined;
-  /** In creation order. */
+  /** Returns the children of a snapshot, in the order in which they were created. */
   childrenOf(snapshot: SnapshotId): readonly SnapshotId[];
 }
 
-/** Initial steps between keyframes. A typical seek replays half as many. */
+/**
+ * The initial number of steps between keyframes (states that are kept in memory). A typical seek
+ * replays half as many steps.
+ */
 const KEYFRAME_INTERVAL = 50;
-/** Beyond this, every second keyframe is dropped, which bounds memory in long runs. */
+/**
+ * The maximum number of keyframes (states that are kept in memory). Beyond this, every second
+ * keyframe is dropped, which bounds memory in long runs.
+ */
 const MAX_KEYFRAMES = 1000;
-/** For scrubbing. */
+/**
+ * The maximum number of replayed steps that are cached, which keeps scrubbing back and forth
+ * through a run fast.
+ */
 const MAX_CACHED_STEPS = 300;
 /**
- * The newest steps are kept because views ask for their records. Keeping more would burden the
- * garbage collector.
+ * How many of the newest steps are kept in memory, because the views ask for their records. Keeping
+ * more would burden the garbage collector.
  */
 const RECENT_STEPS = 32;
 
@@ -73,7 +89,7 @@ export function createHistory<State, Event, Record, Finding = unknown>(
   let keyframeEvery = KEYFRAME_INTERVAL;
   // An LRU cache: insertion order is age, and reused entries move to the end.
   const cache = new Map<SnapshotId, Step>();
-  /** A ring buffer indexed by snapshot id. */
+  /** The newest steps, in a ring buffer indexed by snapshot id. */
   const latest: { readonly snapshot: SnapshotId; readonly stepped: Step }[] = [];
 
   function addToCache(snapshot: SnapshotId, stepped: Step): void {
@@ -99,7 +115,10 @@ export function createHistory<State, Event, Record, Finding = unknown>(
 
   const stateAt = (snapshot: SnapshotId) => rebuild(snapshot, () => true) as State;
 
-  /** Returns undefined if time runs out, and caches the last state reached. */
+  /**
+   * Rebuilds a snapshot's state by replaying from the nearest known state. If time runs out, it
+   * caches the last state reached and returns undefined.
+   */
   function rebuild(snapshot: SnapshotId, hasTime: () => boolean): State | undefined {
     const path: SnapshotId[] = [];
     let ancestor = assertValid(snapshot);

@@ -14,8 +14,9 @@ export function withoutCut(cuts: readonly CutLink[], link: CutLink): readonly Cu
 }
 
 /**
- * Cuts both directions between nodes in different groups. A server in no group is isolated; a clerk
- * in no group reaches every server. Clerks never talk to each other.
+ * Returns the links that a partition cuts, which are both directions between nodes in different
+ * groups. A server in no group is isolated, whereas a clerk in no group reaches every server.
+ * Clerks never talk to each other.
  */
 export function getPartitionCuts<S, M, K>(
   world: World<S, M, K>,

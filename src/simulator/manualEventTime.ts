@@ -3,8 +3,8 @@ import type { Micros } from './time.ts';
 import { findEnvelope, type World } from './world.ts';
 
 /**
- * The time of a manually triggered event: now, or no earlier than it is due if the world has
- * `keepsTime`.
+ * Returns the time at which a manually triggered event happens. This is the current time, unless
+ * `world.keepsTime` is set, in which case a delivery or timer waits until it is due.
  */
 export function getManualEventTime<S, M, K, C>(
   world: World<S, M, K>,

@@ -23,7 +23,9 @@ export function removeAt<T>(queue: readonly T[], index: number): readonly T[] {
   return queue.toSpliced(index, 1);
 }
 
-/** Returns the same array if nothing matches. */
+/**
+ * Returns the queue without the items that match. If nothing matches, it returns the same array.
+ */
 export function removeWhere<T>(queue: readonly T[], matches: (item: T) => boolean): readonly T[] {
   return queue.some(matches) ? queue.filter((item) => !matches(item)) : queue;
 }

@@ -7,21 +7,21 @@ export const ROOT_SNAPSHOT_ID: SnapshotId = 0;
 /** Consecutively created snapshots, each the child of the previous one. */
 interface Segment {
   readonly first: SnapshotId;
-  /** Null for the root segment. */
+  /** The parent of the segment's first snapshot. It is null for the root segment. */
   readonly parent: SnapshotId | null;
-  /** Of the first snapshot. */
+  /** The number of events between the root and the segment's first snapshot. */
   readonly eventIndex: number;
 }
 
 const NO_CHILDREN: readonly never[] = [];
 
 /**
- * Parent links between snapshots. Only forks are stored, so a linear run of any length takes no
- * space.
+ * Creates a tree of parent links between snapshots. Only forks are stored, so a linear run of any
+ * length takes no extra space.
  */
 export function createSnapshotTree() {
   const segments: Segment[] = [{ first: ROOT_SNAPSHOT_ID, parent: null, eventIndex: 0 }];
-  /** Children other than the next snapshot in the same segment. */
+  /** For each snapshot, its children other than the next snapshot in the same segment. */
   const forks = new Map<SnapshotId, SnapshotId[]>();
   let size = 1;
 
@@ -46,7 +46,7 @@ export function createSnapshotTree() {
     },
     parentOf,
     eventIndexOf,
-    /** In creation order. */
+    /** Returns the children of a snapshot, in the order in which they were created. */
     childrenOf(snapshot: SnapshotId): readonly SnapshotId[] {
       const others: readonly SnapshotId[] = forks.get(snapshot) ?? NO_CHILDREN;
       const next = snapshot + 1;

@@ -131,7 +131,10 @@ export function createRoleStepper<C, M, E extends EventObject>(
   };
 }
 
-/** A feature that the stepper ignored would make the machine's definition lie about what runs. */
+/**
+ * Throws if a machine uses an XState feature that the stepper does not implement. Silently ignoring
+ * the feature would make the machine's definition differ from what really runs.
+ */
 function refuseUnsupportedFeatures(machine: AnyStateMachine): void {
   const nodes: AnyStateNode[] = [machine.root, ...Object.values(machine.states)];
   for (const node of nodes) {

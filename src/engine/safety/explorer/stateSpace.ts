@@ -30,7 +30,10 @@ export interface StateSpace<A> {
    * state so far.
    */
   code(action: A): number;
-  /** The model bounds that have cut off steps so far. */
+  /**
+   * The bounds of the model, such as the maximum number of crashes, that have kept the search from
+   * taking some step so far.
+   */
   readonly cuts: ReadonlySet<ModelBound>;
   /** Memory used by the space's tables, excluding those of the search. */
   readonly bytes: number;

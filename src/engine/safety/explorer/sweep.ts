@@ -11,29 +11,32 @@ export interface SearchHit extends EncodedPath {
 }
 
 /**
- * Exhaustive search: visits each state once, breadth first or depth first, until there is a hit or
- * a limit is reached.
+ * An exhaustive search. It visits each state once, breadth first or depth first, until it finds a
+ * violation or goal, or reaches a limit.
  */
 export interface Sweep {
   /** Expands one state. Returns false when finished. */
   advance(): boolean;
   readonly hit: SearchHit | null;
   readonly bounds: ReadonlySet<SearchBound>;
-  /** Nothing is left to expand. */
+  /**
+   * Whether the search has expanded every state without finding a violation or goal, and without
+   * being stopped.
+   */
   readonly isDone: boolean;
   readonly states: number;
   readonly generated: number;
   readonly depth: number;
   readonly bytes: number;
-  /** Steps taken, by numeric step kind. */
+  /** The number of steps taken of each kind, indexed by the kind's position in `STEP_KINDS`. */
   readonly steps: readonly number[];
-  /** State counts, by verdict id. */
+  /** The number of states with each result of `StateSpace.check`, indexed by the result's id. */
   readonly verdicts: readonly number[];
 }
 
 export type SearchOrder = 'breadth' | 'depth';
 
-/** Expansions between checks of the state space's memory use. */
+/** How many states are expanded between two checks of the state space's memory use. */
 const MEMORY_CHECK_INTERVAL = 256;
 
 export function createSweep<A>(
@@ -58,7 +61,7 @@ export function createSweep<A>(
   let depth = 0;
   let expansions = 0;
   let waiting = 0;
-  /** Number of further states that capacity is reserved for. */
+  /** How many more states fit in the capacity that has been reserved. */
   let reserved = 0;
 
   for (let root = 0; root < space.roots && hit === null; root++) begin(root);
@@ -169,7 +172,10 @@ export function createSweep<A>(
   };
 }
 
-/** Heuristic: most steps add at most this many messages to a state. */
+/**
+ * An estimate of the maximum number of messages that one step adds to a state. It is used to
+ * reserve memory.
+ */
 const EXPECTED_MAX_SENT = 16;
-/** Extra states to reserve each time. */
+/** How many extra states to reserve capacity for, each time that the search reserves memory. */
 const SPARE_STATES = 256;

@@ -14,8 +14,9 @@ export interface BitSet {
 }
 
 /**
- * Operations are linearized roughly in time order, so only a short window of the set is neither all
- * ones nor all zeros. That keeps cached configurations small for histories of any length.
+ * Creates an empty set for the integers below `size`, which records the operations that have been
+ * linearized. Those are added roughly in time order, so only a short window of the bits is neither
+ * all ones nor all zeros. The serialized set therefore stays small for a history of any length.
  */
 export function createBitSet(size: number): BitSet {
   const count = Math.ceil(size / WORD_BITS);

@@ -3,15 +3,22 @@ import { createLinkedRing } from './linkedRing.ts';
 import type { SearchProblem } from './problem.ts';
 
 /**
- * The calls and returns not yet placed, in time order. An operation may be placed next if it was
- * called before the earliest unplaced return and everything it follows has been placed.
+ * The calls and returns of the operations that have not yet been placed in the linearization, in
+ * time order. An operation is a candidate to be placed next if it was called before the earliest
+ * unplaced return, and every operation that must precede it has been placed.
  */
 export interface CandidateList {
-  /** Whether every completed operation is placed. */
+  /** Whether every operation that has returned has been placed in the linearization. */
   isComplete(): boolean;
-  /** The first candidate. Completed operations come first, by call time, then pending ones. */
+  /**
+   * Returns the first operation that may come next in the linearization. Completed operations are
+   * listed first, by call time, and then pending ones.
+   */
   first(): number;
-  /** The candidate after `operation`, which must be a candidate or have just been placed. */
+  /**
+   * Returns the next candidate for the linearization after `operation`, which must itself be a
+   * candidate or have just been placed.
+   */
   after(operation: number): number;
   place(operation: number): void;
   /** Undoes the most recent `place`. */
@@ -19,8 +26,8 @@ export interface CandidateList {
 }
 
 /**
- * The linked list of Wing and Gong's search, as described by Lowe. Pending operations have a
- * separate list.
+ * Creates the linked list of calls and returns used by Wing and Gong's linearizability search, as
+ * described by Lowe. Pending operations are kept in a separate list.
  */
 export function createCandidateList(problem: SearchProblem): CandidateList {
   const { calls, completed, follows } = problem;
@@ -34,7 +41,9 @@ export function createCandidateList(problem: SearchProblem): CandidateList {
     (event.isReturn ? returnEvent : callEvent)[event.operation] = node;
   }
 
-  /** Whether an operation that this one follows is still unplaced. */
+  /**
+   * Whether an operation that must precede this one has not been placed in the linearization yet.
+   */
   function waits(operation: number): boolean {
     const before = follows[operation] as readonly number[];
     return before.length > 0 && before.some((it) => placed[it] === 0);
@@ -91,7 +100,10 @@ interface Event {
   readonly isReturn: boolean;
 }
 
-/** Intervals are closed, so at equal times calls come before returns. */
+/**
+ * Returns the calls and returns of the completed operations in time order. An operation's interval
+ * includes its endpoints, so at equal times calls come before returns.
+ */
 function eventsOf({ calls, returns, completed }: SearchProblem): Event[] {
   const events: Event[] = [];
   for (let operation = 0; operation < completed; operation++) {

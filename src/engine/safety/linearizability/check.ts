@@ -17,17 +17,23 @@ import { type ExhaustedResource, findLinearization, type LinearizationLimits } f
  * `model.ts` first, then `search.ts`.
  */
 export type LinearizabilityResult =
-  /** Every completed operation, and those pending ones that must have taken effect. */
+  /**
+   * The history is linearizable. `order` lists every completed operation, and the pending
+   * operations that must have taken effect.
+   */
   | { readonly verdict: 'linearizable'; readonly order: readonly LinearizationPoint[] }
   | ({ readonly verdict: 'not linearizable'; readonly key: string } & ViolationExplanation)
   | { readonly verdict: 'unknown'; readonly key: string; readonly ranOutOf: ExhaustedResource };
 
 export interface LinearizabilityLimits {
-  /** Maximum operations tried per key. */
+  /** The maximum number of operations that the search tries for each key. */
   readonly steps?: number;
-  /** Approximate memory limit for the cache. */
+  /** The approximate memory limit for the search's cache of visited configurations. */
   readonly bytes?: number;
-  /** Polled periodically, since this module has no clock. */
+  /**
+   * Whether the check should give up because it has taken too long. It is polled periodically,
+   * because this module has no clock.
+   */
   readonly isOutOfTime?: () => boolean;
 }
 
@@ -35,8 +41,8 @@ const DEFAULT_STEPS = 5_000_000;
 const DEFAULT_BYTES = 256 * 1024 * 1024;
 
 /**
- * Keys are searched in rounds, each ten times longer than the last, so a hard key cannot hide a
- * violation on an easy one.
+ * The step limit for each key in the first round of searching. Each later round allows ten times as
+ * many steps, so that a key that is hard to check cannot hide a violation on an easy key.
  */
 const FIRST_ROUND_STEPS = 10_000;
 const ROUND_GROWTH = 10;
@@ -78,7 +84,7 @@ export function checkLinearizability(
 interface KeyHistory {
   readonly key: string;
   readonly operations: readonly IndexedOperation[];
-  /** The resource its latest search ran out of. */
+  /** The resource that the latest search on this key ran out of. */
   readonly ranOutOf: ExhaustedResource;
 }
 

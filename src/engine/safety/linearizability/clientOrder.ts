@@ -4,14 +4,21 @@ import type { HistoryOperation } from '#protocols/api/callHistory';
 export const NO_OPERATION = -1;
 
 /**
- * Across clients, a call that begins at the instant of a return is concurrent with it. A single
- * client's calls are sequential, however coarse the clock. These arrays give, for each operation,
- * the latest one its client returned from at the instant of the call, or NO_OPERATION.
+ * The order of one client's calls in cases where their timestamps are equal. Across clients, a call
+ * that begins at the instant of a return is concurrent with it. A single client's calls, however,
+ * are sequential, no matter how coarse the clock is. For each operation, these arrays give the
+ * operation from which its client had just returned at the instant of the call, or `NO_OPERATION`.
  */
 export interface ClientOrder {
-  /** Among all of the client's operations. */
+  /**
+   * For each operation, the previous operation of the same client if that returned at the instant
+   * of this call, or else `NO_OPERATION`.
+   */
   readonly ofClient: Int32Array;
-  /** Among the client's operations on the same key. */
+  /**
+   * For each operation, the same client's previous operation on the same key if that returned at
+   * the instant of this call, or else `NO_OPERATION`.
+   */
   readonly onKey: Int32Array;
 }
 
@@ -31,17 +38,26 @@ function byClient(history: readonly HistoryOperation[]): Iterable<readonly numbe
   return clients.values();
 }
 
-/** Of two calls begun at the same instant, the one that also ended then comes first. */
+/**
+ * Orders operations by call time. If two began at the same instant, the one that ended first comes
+ * first.
+ */
 export function compareByCall(a: HistoryOperation, b: HistoryOperation): number {
   return a.call - b.call || endOf(a) - endOf(b);
 }
 
-/** A call that never returned counts as abandoned when its client calls again. */
+/**
+ * Returns the time at which an operation returned. For a call that never returned, it is the time
+ * of the call, because that call counts as abandoned when its client calls again.
+ */
 function endOf(operation: HistoryOperation): number {
   return operation.return ?? operation.call;
 }
 
-/** Overlapping calls mean that several callers share one name, so their order is unknown. */
+/**
+ * Whether none of one client's calls overlap. If some do, several callers share the client's name,
+ * so the order of their calls is unknown.
+ */
 function isSequential(history: readonly HistoryOperation[], calls: readonly number[]): boolean {
   let end = Number.NEGATIVE_INFINITY;
   return calls.every((index) => {

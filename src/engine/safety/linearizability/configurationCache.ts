@@ -3,8 +3,9 @@ import type { RegisterState } from './model.ts';
 import type { SearchProblem } from './problem.ts';
 
 /**
- * Lowe's cache of configurations already explored. A configuration is the set of placed operations,
- * the state, and whether a pending write is still unobserved.
+ * Lowe's cache of the configurations that the linearizability search has already explored. A
+ * configuration is the set of operations linearized so far, the key's value, and whether a pending
+ * write is still unobserved.
  */
 export interface ConfigurationCache {
   /** Estimated memory use. */
@@ -15,13 +16,14 @@ export interface ConfigurationCache {
   isNew(state: RegisterState, unseen: boolean): boolean;
 }
 
-/** Estimated overhead per entry, excluding the characters. */
+/** The estimated memory overhead of each cache entry, excluding the characters of its key. */
 const BYTES_PER_ENTRY = 48;
 const BYTES_PER_TEXT = 200;
 
 /**
- * Encodes configurations as strings (16 bits per character), because strings are hashed and
- * compared exactly and quickly.
+ * Creates the cache of configurations that the linearizability search has explored. It encodes each
+ * configuration as a string (16 bits per character), because strings are hashed and compared
+ * exactly and quickly.
  */
 export function createConfigurationCache({
   completed,
@@ -64,7 +66,10 @@ export function createConfigurationCache({
   };
 }
 
-/** A safe number of arguments for one function call. */
+/**
+ * How many character codes are passed to one call of `String.fromCharCode`. Many more could exceed
+ * the engine's limit on arguments.
+ */
 const CHUNK = 8192;
 
 function wordsToString(words: Uint16Array, length: number): string {

@@ -5,7 +5,7 @@ import { findLinearization, type LinearizationLimits } from './search.ts';
 
 /** Why a key's history is not linearizable. */
 export interface ViolationExplanation {
-  /** A valid order of everything that returned earlier. */
+  /** A valid linearization of the operations that returned before the `stuck` operation. */
   readonly prefix: readonly LinearizationPoint[];
   /** History index of the operation whose return made the history non-linearizable. */
   readonly stuck: number;
@@ -13,7 +13,10 @@ export interface ViolationExplanation {
   readonly holds: string | null;
 }
 
-/** The verdict is already known, so explaining it should not cost much more. */
+/**
+ * The step limit for each search made while locating the first non-linearizable return. The verdict
+ * is already known, so explaining it should not cost much more.
+ */
 const STEPS_PER_PROBE = 200_000;
 
 /**
@@ -58,8 +61,8 @@ export function explainViolation(
 }
 
 /**
- * Completed operations by return time. On ties, those whose client immediately called again come
- * first.
+ * Returns the completed operations, sorted by return time. In a tie, an operation whose client
+ * immediately made another call comes first.
  */
 function sortByReturn(operations: readonly IndexedOperation[]): readonly IndexedOperation[] {
   const followed = new Set(operations.flatMap(({ follows }) => follows));
@@ -71,8 +74,9 @@ function sortByReturn(operations: readonly IndexedOperation[]): readonly Indexed
 }
 
 /**
- * The history as known after these returns. Later operations become pending, except for swaps that
- * eventually failed, which have no effect. An operation that follows a pending one has not begun.
+ * Returns the history as it was known just after these returns. Operations that return later become
+ * pending, except for compare-and-swaps that eventually failed, which have no effect. An operation
+ * that must follow a pending one has not begun, and is left out.
  */
 function historyAfterReturns(
   returns: readonly IndexedOperation[],

@@ -1,6 +1,9 @@
 import type { HistoryOperation } from '#protocols/api/callHistory';
 
-/** A call with its result, such as "get x → 1". A history of one register has no key. */
+/**
+ * Formats a call with its result, such as "get x → 1". The key is left out for a history of a
+ * single register.
+ */
 export function formatCall(operation: HistoryOperation): string {
   const { op, key } = operation;
   const text = key === '' ? op : `${op} ${key}`;

@@ -4,14 +4,17 @@
  * node that was just unlinked.
  */
 export interface LinkedRing {
-  /** Sentinel before the first node and after the last. */
+  /** The sentinel node, which comes before the first node and after the last. */
   readonly head: number;
   after(node: number): number;
   unlink(node: number): void;
   relink(node: number): void;
 }
 
-/** Every node must be less than `head`. */
+/**
+ * Creates a circular linked list of `nodes`, in the given order. `head` is the sentinel, and every
+ * node must be less than it.
+ */
 export function createLinkedRing(nodes: readonly number[], head: number): LinkedRing {
   const next = new Int32Array(head + 1).fill(head);
   const previous = new Int32Array(head + 1).fill(head);

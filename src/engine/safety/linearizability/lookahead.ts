@@ -10,15 +10,18 @@ import type { SearchProblem } from './problem.ts';
 import { createWriteSupply, PREFIX_PART, SUFFIX_PART } from './writeSupply.ts';
 
 /**
- * Prunes dead ends early. It takes the earliest-returning operation that still has to observe a
- * specific value. Either the current value is a prefix of that value, so appends can supply the
- * rest, or some remaining write must store a prefix of it. A final get thus fixes the order of all
- * earlier appends without any search.
+ * Prunes dead ends of the linearizability search early. It looks at the earliest-returning
+ * operation that still has to observe a specific value. Either the key's current value must be a
+ * prefix of that value, so that appends can supply the rest, or some remaining write must store a
+ * prefix of it. A final get thus fixes the order of all earlier appends without any search.
  */
 export interface Lookahead {
   place(operation: number): void;
   undo(operation: number): void;
-  /** False only if this state is certainly a dead end. */
+  /**
+   * Whether the search may still succeed with the key in this state. It is false only if the state
+   * is certainly a dead end.
+   */
   allows(state: RegisterState): boolean;
 }
 
@@ -29,17 +32,23 @@ export function createLookahead(problem: SearchProblem): Lookahead {
   const { moves, calls, returns, completed, texts } = problem;
   const needs = moves.map(getRequiredState);
   const replacements = moves.map(getReplacementValue);
-  /** Completed operations that require a specific state, by return time. */
+  /**
+   * The completed operations whose results require the key to have had a specific value, sorted by
+   * return time.
+   */
   const observers = indicesOf(needs)
     .filter((operation) => operation < completed)
     .sort(byNumber(returns));
   const ranks = new Map(observers.map((operation, rank) => [operation, rank]));
-  /** Unplaced writes that replace the whole value, by call time. */
+  /**
+   * The writes that replace the key's whole value and are not yet in the linearization, sorted by
+   * call time.
+   */
   const replacers = createLinkedRing(indicesOf(replacements).sort(byNumber(calls)), moves.length);
   const placed = new Uint8Array(moves.length);
-  /** Some result cannot be explained by any state. */
+  /** Whether some operation has a result that no value of the key could explain. */
   const isUnsatisfiable = observers.some((operation) => needs[operation] === INVALID_STATE);
-  /** All observers of lower rank are placed. */
+  /** An index into `observers`. All observers before it have been placed in the linearization. */
   let rank = 0;
   const supplies = [
     createWriteSupply(problem, PREFIX_PART),

@@ -1,7 +1,10 @@
 import type { LinearizationPoint } from '#protocols/api/callHistory';
 import { NO_OPERATION } from './clientOrder.ts';
 
-/** One operation takes effect before another on the same key. */
+/**
+ * A requirement that the operation `before` takes effect before the operation `after`, which is on
+ * the same key.
+ */
 export interface OrderConstraint {
   readonly before: number;
   readonly after: number;
@@ -10,8 +13,8 @@ export interface OrderConstraint {
 export type MergeResult =
   | { readonly kind: 'joined'; readonly order: readonly LinearizationPoint[] }
   /**
-   * The orders conflict. Any valid total order satisfies at least one of these constraints, and the
-   * given orders satisfy none.
+   * The per-key orders cannot be merged. Any valid total order satisfies at least one of the
+   * constraints in `ways`, and the given orders satisfy none.
    */
   | { readonly kind: 'contradictory'; readonly ways: readonly OrderConstraint[] };
 
@@ -43,7 +46,7 @@ type TimeGroup = readonly Queue[];
 
 interface Queue {
   readonly places: readonly LinearizationPoint[];
-  /** How many are already in the merged order. */
+  /** How many of this queue's operations are already in the merged order. */
   done: number;
 }
 
@@ -99,7 +102,7 @@ function first({ places, done }: Queue): number {
   return places[done]?.operation ?? NO_OPERATION;
 }
 
-/** The queues that are waiting for each other. */
+/** Follows `next` from `start`, and returns the cycle of queues that are waiting for each other. */
 function findCycle(start: Queue, next: (queue: Queue) => Queue): readonly Queue[] {
   const seen: Queue[] = [];
   let queue = start;

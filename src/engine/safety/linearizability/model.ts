@@ -5,14 +5,20 @@ export type RegisterState = TextId | typeof UNWRITTEN_STATE;
 
 export const UNWRITTEN_STATE = -1;
 
-/** The register cannot have produced that result. */
+/**
+ * The value returned in place of a state when the register cannot have produced an operation's
+ * result.
+ */
 export const INVALID_STATE = -2;
 
 /** An operation's arguments and result, with values interned. */
 export type RegisterOperation =
   | { readonly op: 'get'; readonly saw: RegisterState }
   | { readonly op: 'put'; readonly value: TextId }
-  /** `saw`: the previous state implied by the result, or null if there is no result. */
+  /**
+   * An append. `saw` is the key's previous value as implied by the result, or null if there is no
+   * result.
+   */
   | { readonly op: 'append'; readonly value: TextId; readonly saw: RegisterState | null }
   | {
       readonly op: 'cas';
@@ -59,13 +65,19 @@ export function observesState(move: RegisterOperation): boolean {
   return move.op === 'get' || move.op === 'cas' || (move.op === 'append' && move.saw !== null);
 }
 
-/** The exact state the operation requires, if any. */
+/**
+ * Returns the value that the key must have had just before this operation, or null if the operation
+ * does not require one exact value.
+ */
 export function getRequiredState(move: RegisterOperation): RegisterState | null {
   if (move.op === 'put') return null;
   return move.op === 'cas' && !move.swapped ? null : move.saw;
 }
 
-/** The value that replaces the key's whole contents, if any. */
+/**
+ * Returns the value with which this operation replaces the key's whole contents, or null if it does
+ * not replace them.
+ */
 export function getReplacementValue(move: RegisterOperation): TextId | null {
   return move.op === 'put' || (move.op === 'cas' && move.swapped) ? move.value : null;
 }

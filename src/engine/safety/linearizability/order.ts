@@ -57,7 +57,9 @@ function replayWithout(
   return replayed;
 }
 
-/** Null if the key was never written. */
+/**
+ * Returns the key's value after the operations in `order`, or null if the key was never written.
+ */
 export function getFinalValue(problem: SearchProblem, order: readonly number[]): string | null {
   const state = statesOf(problem, order).at(-1) as RegisterState;
   return state === UNWRITTEN_STATE ? null : problem.texts.read(state);

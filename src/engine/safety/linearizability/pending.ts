@@ -2,7 +2,10 @@ import { sum } from 'd3-array';
 import { getAppendResult, type HistoryOperation, isFailedCas } from '#protocols/api/callHistory';
 import type { IndexedOperation } from './problem.ts';
 
-/** Above this cost, skip the filtering and keep all pending writes. */
+/**
+ * The maximum number of characters compared to find out which pending writes could have been
+ * observed. Above this cost, all pending writes are kept.
+ */
 const MAX_COMPARED_CHARS = 20_000_000;
 
 /**
@@ -26,7 +29,10 @@ export function getObservablePending(operations: readonly IndexedOperation[]): I
   );
 }
 
-/** A swap that failed although some write could have made it succeed. */
+/**
+ * Whether this is a compare-and-swap that failed although some write could have made it succeed.
+ * Its failure then says something about the order of the writes.
+ */
 function isInformativeFailedCas(
   { operation: swap }: IndexedOperation,
   operations: readonly IndexedOperation[],

@@ -31,14 +31,18 @@ export interface SearchProblem {
   readonly texts: TextTable;
   readonly moves: readonly RegisterOperation[];
   readonly calls: readonly number[];
-  /** Infinity for pending operations. */
+  /** Each operation's return time, which is Infinity for a pending operation. */
   readonly returns: readonly number[];
-  /** Number of completed operations. Both groups are sorted by call time. */
+  /**
+   * The number of completed operations. They come before the pending operations in these arrays,
+   * and both groups are sorted by call time.
+   */
   readonly completed: number;
-  /** Index in the history. */
+  /** Each operation's index in the original history. */
   readonly indices: readonly number[];
   /**
-   * For each operation, the completed ones that must precede it even though their intervals touch.
+   * For each operation, the completed operations that must precede it even though they returned at
+   * the very instant of its call.
    */
   readonly follows: readonly (readonly number[])[];
   /** Operations that must precede one with a lower index in these arrays. */
@@ -65,7 +69,10 @@ export function createSearchProblem(operations: readonly IndexedOperation[]): Se
   };
 }
 
-/** Translates `follows` to problem indices. Pending and omitted operations constrain nothing. */
+/**
+ * Converts each operation's `follows` from indexes in the history to indexes in the search problem.
+ * Pending and omitted operations are dropped, because they constrain nothing.
+ */
 function followsOf(all: readonly IndexedOperation[]): readonly (readonly number[])[] {
   if (all.every((it) => it.follows.length === 0)) return all.map((it) => it.follows);
   const over = all.filter(({ operation }) => operation.return !== null);
@@ -78,7 +85,9 @@ export function compareCallOrder(a: IndexedOperation, b: IndexedOperation): numb
 }
 
 /**
- * A pending swap is treated as successful, since a failed one has no effect and could be omitted.
+ * Converts an operation of the history into a register operation with interned values. A pending
+ * compare-and-swap is treated as successful, because a failed one has no effect and could be
+ * omitted.
  */
 function moveOf(operation: HistoryOperation, texts: TextTable): RegisterOperation {
   switch (operation.op) {
@@ -100,7 +109,10 @@ function moveOf(operation: HistoryOperation, texts: TextTable): RegisterOperatio
   }
 }
 
-/** An append's result implies the key's previous value. */
+/**
+ * Returns the key's value before an append, as implied by the append's result. Returns null if
+ * there is no result, and `INVALID_STATE` if the result does not end with the appended text.
+ */
 function getStateBeforeAppend(operation: AppendOperation, texts: TextTable): RegisterState | null {
   const result = getAppendResult(operation);
   if (result === null) return null;

@@ -14,7 +14,7 @@ import {
 import type { SearchProblem } from './problem.ts';
 
 export interface LinearizationLimits {
-  /** Maximum operations tried. */
+  /** The maximum number of operations that the search may try. */
   readonly steps: number;
   readonly bytes: number;
   isOutOfTime(): boolean;
@@ -23,12 +23,18 @@ export interface LinearizationLimits {
 export type ExhaustedResource = 'steps' | 'memory' | 'time';
 
 export type LinearizationOutcome =
-  /** Operations of the problem in an order that explains every result. */
+  /**
+   * A linearization was found. `order` lists the problem's operations in an order that explains
+   * every result.
+   */
   | { readonly kind: 'placed'; readonly order: readonly number[] }
   | { readonly kind: 'impossible' }
   | { readonly kind: 'ran out'; readonly of: ExhaustedResource };
 
-/** Reading the clock costs more than a step. */
+/**
+ * How many search steps are taken between two checks of the clock. Reading the clock costs more
+ * than a step.
+ */
 const CLOCK_CHECK_INTERVAL = 256;
 
 export function findLinearization(
@@ -39,11 +45,11 @@ export function findLinearization(
 }
 
 /**
- * Wing and Gong's backtracking search, written iteratively: place an operation that may come next,
- * continue, and undo it at a dead end. Three things prune it: the configuration cache, the
- * lookahead, and placing read-only operations as soon as the state fits. The last is safe because
- * such an operation can always be moved up to this point: its predecessors are placed and it leaves
- * the state unchanged.
+ * Wing and Gong's backtracking search for a linearization, written iteratively. It appends an
+ * operation that may come next, continues, and undoes that operation at a dead end. Three things
+ * prune the search: the configuration cache, the lookahead, and appending read-only operations as
+ * soon as the key's value fits. The last is safe because such an operation can always be moved up
+ * to this point: its predecessors are already in the order, and it leaves the value unchanged.
  */
 class Search {
   private readonly problem: SearchProblem;
@@ -82,7 +88,10 @@ class Search {
     }
   }
 
-  /** Places all read-only operations that fit the current state. */
+  /**
+   * Appends to the linearization all read-only operations whose results fit the key's current
+   * value.
+   */
   private placeReadOnly(): void {
     const { completed } = this.problem;
     let operation = this.timeline.first();
@@ -95,7 +104,10 @@ class Search {
     }
   }
 
-  /** Places the next write that leads to a new configuration. Returns false if there is none. */
+  /**
+   * Appends to the linearization the next write that leads to a configuration not explored before.
+   * Returns false if there is none.
+   */
   private placeWriter(): boolean {
     const { timeline, tried } = this;
     let operation = tried === NO_OPERATION ? timeline.first() : timeline.after(tried);
@@ -119,14 +131,17 @@ class Search {
   }
 
   /**
-   * Overwriting an unobserved pending operation is equivalent to omitting it, so that order need
-   * not be tried.
+   * Whether this operation would overwrite a pending operation that nothing has observed. That is
+   * equivalent to omitting the pending operation, so the search need not try this order.
    */
   private wipesUnseen(operation: number): boolean {
     return this.unseen && this.moveOf(operation).op === 'put';
   }
 
-  /** Undoes operations through the latest write. Returns false if there is none. */
+  /**
+   * Removes operations from the end of the order, up to and including the latest write. Returns
+   * false if there is no write left to remove.
+   */
   private backtrack(): boolean {
     while (this.order.length > 0) {
       const operation = this.undo();

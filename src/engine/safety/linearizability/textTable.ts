@@ -24,8 +24,8 @@ export interface TextTable {
 export const EMPTY_TEXT_ID: TextId = 0;
 
 /**
- * A polynomial hash modulo 2^32, so the hash of a concatenation can be computed from the hashes of
- * its parts.
+ * The base of a polynomial string hash modulo 2^32. With such a hash, the hash of a concatenation
+ * can be computed from the hashes of its parts.
  */
 const HASH_BASE = 0x01000193;
 
@@ -34,7 +34,7 @@ interface Node {
   readonly hash: number;
   /** HASH_BASE to the power of `length`: the multiplier for the hash of a preceding string. */
   readonly shift: number;
-  /** A literal, or the two halves of a concatenation. */
+  /** The string itself, or null if it is the concatenation of `left` and `right`. */
   readonly literal: string | null;
   readonly left: TextId;
   readonly right: TextId;

@@ -9,13 +9,17 @@ import type { SearchProblem } from './problem.ts';
 import type { TextId, TextTable } from './textTable.ts';
 
 /**
- * Counts the unplaced writes that can produce each value still to be observed. Once the last such
- * write is placed, the key must keep what it wrote until that observation.
+ * Prunes the linearizability search by counting, for each value that is still to be observed, the
+ * remaining writes that can produce it. Once the last such write has been linearized, the key must
+ * keep what it wrote until that value is observed.
  */
 export interface WriteSupply {
   place(operation: number): void;
   undo(operation: number): void;
-  /** False only if a value that must still be observed can no longer occur. */
+  /**
+   * Whether the search may still succeed with the key in this state. It is false only if a value
+   * that must still be observed can no longer occur.
+   */
   allows(state: RegisterState): boolean;
 }
 
@@ -24,25 +28,36 @@ export interface ValuePart {
   writtenBy(move: RegisterOperation): TextId | null;
   /** Offset of a part of `length` within a value of length `whole`. */
   start(length: number, whole: number): number;
-  /** Whether `state` can become `text` without another such write. */
+  /**
+   * Whether the key's value `state` can become `text` without another write that supplies this part
+   * of `text`.
+   */
   suffices(texts: TextTable, state: TextId, text: TextId): boolean;
 }
 
-/** Every observed value starts with what some put wrote; appends add the rest. */
+/**
+ * Describes the start of an observed value. Every observed value starts with what some put wrote,
+ * and appends add the rest.
+ */
 export const PREFIX_PART: ValuePart = {
   writtenBy: getReplacementValue,
   start: () => 0,
   suffices: (texts, state, text) => texts.mayOccurAt(0, state, text),
 };
 
-/** Every observed value ends with what the last write before it wrote. */
+/**
+ * Describes the end of an observed value. Every observed value ends with what the last write before
+ * it wrote.
+ */
 export const SUFFIX_PART: ValuePart = {
   writtenBy: getWrittenSuffix,
   start: (length, whole) => whole - length,
   suffices: (_texts, state, text) => state === text,
 };
 
-/** Per state. */
+/**
+ * The maximum number of still-to-be-observed values that are checked for each state of the search.
+ */
 const MAX_VALUES_SCANNED = 64;
 
 export function createWriteSupply(
@@ -56,8 +71,9 @@ export function createWriteSupply(
   const wanted = new Set(needs.filter(isText));
   const fed = mapWritesToWanted(texts, new Set(values.filter(isText)), wanted, part);
   /**
-   * Counts over unplaced operations, by value: readers, writers, and distinct written values that
-   * can supply it.
+   * For each value, the number of operations not yet linearized that must observe it. Likewise,
+   * `left` counts the operations that write it, and `supplied` the distinct written values that can
+   * contribute to it.
    */
   const waiting = counted(needs.filter(isText));
   const left = counted(values.filter(isText));
@@ -71,8 +87,9 @@ export function createWriteSupply(
   }
 
   /**
-   * Adds (1) or removes (-1) a write of `value`. Only the first and last such write affect the
-   * values it supplies.
+   * Adds (`change` is 1) or removes (-1) one remaining write of `value`. The counts of the observed
+   * values that it contributes to change only when the first such write is added or the last is
+   * removed.
    */
   function supply(value: TextId, change: number): void {
     const count = add(left, value, change);
@@ -122,7 +139,10 @@ function add(counts: Map<TextId, number>, text: TextId, change: number): number 
   return count;
 }
 
-/** Maps each written value to the wanted values that it may be this part of. */
+/**
+ * Maps each written value to the observed values (`wanted`) of which it may be the prefix or the
+ * suffix, depending on `part`.
+ */
 function mapWritesToWanted(
   texts: TextTable,
   values: ReadonlySet<TextId>,

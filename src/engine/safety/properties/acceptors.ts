@@ -64,13 +64,17 @@ const promiseMonotonePerSlot = slotProperty(
   },
 );
 
-/** A promise that covers the whole log is checked by MP-ballots-rise instead. */
+/**
+ * Whether the acceptor voted, or changed its promise for this slot, in this step. A promise that
+ * covers the whole log does not count, because the property `MP-ballots-rise` checks it.
+ */
 function votesOrPromises({ voted, previous, is, hasOwnBallots }: SlotStep): boolean {
   return voted || (hasOwnBallots && (is?.promised ?? null) !== (previous?.promised ?? null));
 }
 
 /**
- * Compares an acceptor with its recorded history. A server that lost its disk violates this when it
+ * Checks an acceptor's promise and vote against the highest that it has ever made, and returns the
+ * facts of the violation if either is lower. A server that lost its disk fails this check when it
  * next promises or votes below what it did before.
  */
 function checkAgainstHistory(
@@ -103,7 +107,10 @@ function highestVote(known: SlotFacts, acceptor: Address): Vote | null {
   return highest;
 }
 
-/** On a restart, also compares every recovered slot with the history. */
+/**
+ * The property that an acceptor's promises and votes never go down. It is checked for each slot
+ * that a step touches and, on a restart, for every recovered slot.
+ */
 export const promiseMonotoneProperty: SafetyProperty = {
   ...promiseMonotonePerSlot,
   concerns: (step, facts) =>

@@ -16,7 +16,10 @@ const propertiesOf = (protocol: ProtocolName): readonly SafetyProperty[] => [
   ...KEY_VALUE_PROPERTIES,
 ];
 
-/** Protocols may check one property in different ways. The first protocol's description is used. */
+/**
+ * Lists the safety properties of all protocols, each once. Protocols may check the same property in
+ * different ways, in which case the first protocol's description is used.
+ */
 function listProperties(): readonly ListedProperty[] {
   const byId = new Map<string, ListedProperty>();
   for (const protocol of PROTOCOL_NAMES)
@@ -27,7 +30,10 @@ function listProperties(): readonly ListedProperty[] {
   return [...new Set([...PROPERTY_ORDER, ...byId.keys()])].flatMap((id) => byId.get(id) ?? []);
 }
 
-/** `docs/rules.md` lists these with their sources. */
+/**
+ * All safety properties, with the protocols that are checked for each. `docs/rules.md` lists them
+ * with their sources.
+ */
 export const SAFETY_PROPERTIES = listProperties();
 
 const propertiesByProtocol = new Map(

@@ -46,13 +46,19 @@ export function buildProof(
   };
 }
 
-/** The slot named in a check's facts, as `seq` or `slot`. */
+/**
+ * Returns the slot that a violated check reported, as either `seq` or `slot`, or null if it
+ * reported none.
+ */
 function slotIn({ seq, slot }: RuleFacts): number | null {
   const position = seq ?? slot;
   return typeof position === 'number' ? position : null;
 }
 
-/** The requests and replies behind a quorum. A server sends no messages to itself. */
+/**
+ * Returns patterns for the requests and replies that formed a quorum. The proposer's own acceptor
+ * has none, because a server sends no messages to itself.
+ */
 function getQuorumMessages(
   { did, ballot, acceptors }: ProofQuorum,
   { phaseMessageKinds, promiseScope }: Protocol,

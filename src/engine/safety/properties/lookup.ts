@@ -4,7 +4,7 @@ import { SAFETY_PROPERTIES } from './all.ts';
 export const findPropertyById = (id: string): PropertyInfo | undefined =>
   SAFETY_PROPERTIES.find((known) => known.id === id);
 
-/** Matches the id or any alias. */
+/** Whether `name` is the property's id or one of its aliases. */
 export const propertyHasName = (property: PropertyInfo | undefined, name: string): boolean =>
   property?.id === name || (property?.alsoKnownAs ?? []).includes(name);
 

@@ -12,10 +12,12 @@ export interface ReplicaStep {
   readonly server: number;
   readonly peer: ServerState;
   readonly is: AppliedKvState;
-  /** Null when the server starts. */
+  /**
+   * The replica's key/value state before the step. It is null if the server starts in this step.
+   */
   readonly previous: AppliedKvState | null;
   readonly step: ObservedStep;
-  /** After the step. */
+  /** The history variables after the step. */
   readonly facts: HistoryVariables;
 }
 
@@ -45,7 +47,8 @@ function createReplicaStep(step: ObservedStep, facts: HistoryVariables): Replica
 }
 
 /**
- * The chosen values after the first slot given, through the second; null where nothing is chosen.
+ * Returns the chosen values of the slots after `was`, up to and including `is`. A slot in which
+ * nothing is chosen gives null.
  */
 export function getChosenValuesBetween(
   was: number,
@@ -57,7 +60,10 @@ export function getChosenValuesBetween(
   });
 }
 
-/** If several values were chosen, returns that of the lowest ballot, regardless of timing. */
+/**
+ * Returns the value chosen in a slot, or null if there is none. If several values were chosen, it
+ * returns the one with the lowest ballot, regardless of which was chosen first.
+ */
 function getChosenValue(facts: HistoryVariables, slot: number): Value | null {
   const { chosen } = getSlotFacts(facts, slot);
   let [lowest] = chosen;
@@ -74,7 +80,10 @@ export function getAppliedValues({ previous, is, facts }: ReplicaStep): (Value |
 export const changesAppliedSlot = ({ is, previous }: ReplicaStep) =>
   is.applied !== previous?.applied;
 
-/** Excludes lease reads, which only the linearizability check covers. */
+/**
+ * Whether the replica sends a client a reply that should come from the log in this step. Reads
+ * under a lease are excluded, and only the linearizability check covers them.
+ */
 export const repliesFromLog = ({ step: { outcome } }: ReplicaStep) =>
   outcome.posted.some(({ wire: envelope }) => envelope.message.kind === 'reply') &&
   !outcome.explanations.some(({ rule }) => rule === 'replica.readLocally');

@@ -22,7 +22,10 @@ function findOutcome(known: SlotFacts, matches: (held: { value: Value }) => bool
   return known.chosen.find(matches) ?? known.learned.find(matches);
 }
 
-/** Every value chosen in the slot, and what each server decided. */
+/**
+ * Returns the evidence about a slot for a violation's proof: every value chosen in it, and what
+ * each server decided.
+ */
 function outcomes(facts: HistoryVariables, seq: number): PartialProof {
   const evidence = getSlotFacts(facts, seq).learned.map(({ server, value }): ServerEvidence => {
     return { node: server, did: 'learned', ballot: null, value };

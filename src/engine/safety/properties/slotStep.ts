@@ -14,26 +14,28 @@ import { isSameVote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
 import { getSlotFacts, type HistoryVariables, type SlotFacts } from '../recordFacts.ts';
 
-/** One step's effect on one slot at one server, with the slot's facts. */
+/** The effect of one step on one slot at one server, together with the slot's history variables. */
 export interface SlotStep {
   readonly seq: number;
   readonly server: Address;
   readonly previous: SlotState | undefined;
   readonly is: SlotState | undefined;
   readonly known: SlotFacts;
-  /** The slot has ballots and promises of its own, rather than sharing them with the whole log. */
+  /**
+   * Whether the slot has its own ballots and promises, rather than sharing them with the whole log.
+   */
   readonly hasOwnBallots: boolean;
   readonly step: ObservedStep;
-  /** The acceptor cast a vote. */
+  /** Whether the acceptor cast a vote in this step. */
   readonly voted: boolean;
-  /** That vote is part of a quorum that chose a value. */
+  /** Whether the acceptor's vote in this step is part of a quorum that chose a value. */
   readonly chose: boolean;
   readonly learned: boolean;
-  /** The value or ballot of the slot's own proposer changed. */
+  /** Whether this step changed the value or ballot of the server's proposer for this slot. */
   readonly proposed: boolean;
 }
 
-/** One entry for each slot the step touches. */
+/** Returns the step's effect on each slot that it touches. */
 function createSlotSteps(step: ObservedStep, facts: HistoryVariables): readonly SlotStep[] {
   const server = step.outcome.node;
   if (server === null) return [];

@@ -39,9 +39,9 @@ export const listChoices = ({ choices }: RunTrace, slot: number | null): readonl
   slot === null ? [] : getItemsAt(choices, indexChoices(choices).get(slot));
 
 /**
- * The event at which the result shown below a timeline section is determined: the section's last
- * event or, if later, the end of its main activity, which may be the first event of the next
- * section.
+ * Returns the event as of which the result below a timeline section is determined. This is the
+ * section's last event or, if later, the end of its main activity, which may be the first event of
+ * the next section.
  */
 export const getResultStep = ({ lastStep, subject }: Band): number =>
   Math.max(lastStep, subject.end);

@@ -132,7 +132,9 @@ export interface StandingChange {
 export interface HistoryOptions {
   /** The minimum number of entries (timeline columns) to list, if the run has that many. */
   readonly minEntries: number;
-  /** Whether an event is left out of the history, because it is drawn in another way. */
+  /**
+   * Whether to leave an event out of the timeline's columns, because it is drawn in another way.
+   */
   isLeftOut?(event: SlotEvent): boolean;
 }
 

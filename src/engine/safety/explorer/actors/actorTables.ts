@@ -24,7 +24,10 @@ export interface ActorTables<N, M, G> {
   readonly budgets: BudgetCounters;
   readonly wires: EnvelopeTable<M>;
   readonly handlers: HandlerCache<N, M>;
-  /** The model bounds that have cut off steps so far. */
+  /**
+   * The bounds of the model, such as the maximum number of crashes, that have kept the search from
+   * taking some step so far.
+   */
   readonly cuts: Set<ModelBound>;
   /** Whether messages that can never again affect their receiver are removed from states. */
   readonly removesIgnored: boolean;

@@ -3,27 +3,39 @@ import { createIntList } from './intList.ts';
 import { createRowStore } from './rowStore.ts';
 
 /**
- * The states waiting to be expanded. Rows are stored only here; after expansion only a state's
- * fingerprint is kept.
+ * The states that are waiting to be expanded. This is the only place where full states are stored.
+ * After a state has been expanded, only its fingerprint is kept.
  */
 export interface Frontier {
   readonly size: number;
   readonly bytes: number;
-  /** Bytes that must be allocated to fit this many more rows of at most this length; usually 0. */
+  /**
+   * Returns how many bytes must be allocated to fit `rows` more states of at most `length` integers
+   * each. This is usually 0.
+   */
   growthFor(rows: number, length: number): number;
-  /** @param level steps from the initial state, plus one */
+  /**
+   * Adds a state to be expanded later.
+   * @param level the number of steps from the initial state, plus one
+   */
   put(row: StateRow, state: number, level: number): void;
   /** Removes the next state and writes it into `row`. The frontier must not be empty. */
   take(row: StateRow): FrontierEntry;
 }
 
-/** The same object is reused for every state. */
+/**
+ * The id and search depth of a state taken from the frontier. The same object is reused for every
+ * state.
+ */
 export interface FrontierEntry {
   state: number;
   level: number;
 }
 
-/** Levels must be added in non-decreasing order. */
+/**
+ * Creates a first-in, first-out frontier, for breadth-first search. States must be added in
+ * non-decreasing order of level.
+ */
 export function createQueueFrontier(): Frontier {
   let [now, later] = [createRowBuffer(), createRowBuffer()];
   let next = 0;
@@ -83,7 +95,10 @@ export function createStackFrontier(): Frontier {
   };
 }
 
-/** Stores rows contiguously, each with its state id, level and end offset. */
+/**
+ * Creates a buffer that stores encoded states contiguously, each with its id, its level and its end
+ * offset.
+ */
 function createRowBuffer() {
   const rows = createRowStore();
   const [states, levels, ends] = [createIntList(), createIntList(), createIntList()];

@@ -3,9 +3,9 @@
  */
 export interface PairMap {
   readonly bytes: number;
-  /** Returns -1 if absent. */
+  /** Returns the value for the pair, or -1 if there is none. */
   get(a: number, b: number): number;
-  /** The pair must be new. */
+  /** Adds a value for a pair, which must not be in the map yet. */
   add(a: number, b: number, value: number): void;
 }
 

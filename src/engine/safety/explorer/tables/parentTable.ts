@@ -25,7 +25,10 @@ export function createParentTable(): ParentTable {
   const parents = createIntList();
   const codes = createIntList();
 
-  /** For an initial state, `parent` is negative and encodes the root index. */
+  /**
+   * Records a state and returns its id. For an initial state, `parent` is negative and encodes
+   * which initial state it is.
+   */
   function add(parent: number, code: number): number {
     parents.push(parent);
     codes.push(code);

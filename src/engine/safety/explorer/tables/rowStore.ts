@@ -1,6 +1,9 @@
 import type { StateRow } from '../stateSpace.ts';
 
-/** Stores rows in one growable typed array, using 16-bit elements while all ids fit. */
+/**
+ * Stores rows (states encoded as integers) in one growable typed array. It uses 16-bit elements for
+ * as long as all values fit.
+ */
 export interface RowStore {
   /** Total number of integers stored. */
   readonly length: number;
@@ -9,7 +12,7 @@ export interface RowStore {
   growthFor(ids: number): number;
   push(row: StateRow): void;
   read(from: number, to: number, out: StateRow): void;
-  /** Keeps the allocated memory. */
+  /** Shortens the store to `length` integers, but keeps the allocated memory. */
   truncate(length: number): void;
 }
 

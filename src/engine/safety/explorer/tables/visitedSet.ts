@@ -9,7 +9,10 @@ export interface VisitedSet {
   growthFor(more: number): number;
   reserve(more: number): void;
   has(high: number, low: number): boolean;
-  /** Returns false if already present. Capacity must have been reserved. */
+  /**
+   * Adds a fingerprint, and returns false if it was already present. Capacity must have been
+   * reserved with `reserve`.
+   */
   add(high: number, low: number): boolean;
 }
 

@@ -11,7 +11,7 @@ export interface WorkerSearch<P, R> {
 
 /** The worker's message channel, clock and scheduler. */
 export interface WorkerPort<Q, P, R> {
-  /** Called once. */
+  /** Registers the listener for commands from the page. It is called only once. */
   listen(listener: (command: WorkerCommand<Q>) => void): void;
   post(report: WorkerReport<P, R>): void;
   /** A clock in milliseconds, with any origin. */
@@ -20,9 +20,12 @@ export interface WorkerPort<Q, P, R> {
   later(callback: () => void): void;
 }
 
-/** Time between checks for commands, and so the maximum delay of a stop. */
+/**
+ * How long a search runs between checks for commands. This is also the maximum delay before a
+ * `stop` command takes effect.
+ */
 const SLICE_MS = 40;
-/** Gives at least four progress reports per second. */
+/** The minimum time between progress reports. This value gives at least four reports per second. */
 const PROGRESS_MS = 200;
 
 /**
@@ -72,7 +75,10 @@ export function serveSearches<Q, P, R>(
     port.post({ type: 'progress', id, progress: search.progress });
   }
 
-  /** Reports an error and ends the search, leaving the worker ready for the next one. */
+  /**
+   * Runs `work`. If it throws, this reports the error and ends the search, leaving the worker ready
+   * for the next one.
+   */
   function guarded(id: number, work: () => void): void {
     try {
       work();
