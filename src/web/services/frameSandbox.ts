@@ -6,7 +6,10 @@ import type { Problem } from '#engine/session/state/state';
 const describeMissing = (permission: string): string =>
   `The site that embeds Paxoscope has to add ${permission} to the frame’s sandbox attribute.`;
 
-/** No permission of a sandbox lets a page set its domain, so the attempt reveals any sandbox. */
+/**
+ * Whether the page is subject to an iframe's `sandbox` attribute. It tries to set
+ * `document.domain`, which no sandbox permission allows.
+ */
 function isSandboxed(): boolean {
   try {
     document.domain = location.hostname;
@@ -46,7 +49,10 @@ export function openTab(url: string): Problem | null {
       };
 }
 
-/** Reports each click on a submit button that does nothing, because the sandbox forbids forms. */
+/**
+ * Starts reporting an error whenever the user clicks a submit button that cannot work, because the
+ * embedding iframe's `sandbox` attribute forbids forms.
+ */
 export function reportBlockedForms(report: (problem: Problem) => void): void {
   addEventListener('click', ({ target }) => {
     const button = target instanceof Element ? target.closest('button') : null;

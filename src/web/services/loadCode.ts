@@ -1,10 +1,13 @@
 import { isPageReachable } from './scenarios/bundledFiles.ts';
 import { importWithStylesheets } from './stylesheets.ts';
 
-/** By then the screen's own files have arrived, and the user has seldom opened anything yet. */
+/**
+ * How long the page waits before it prefetches lazily loaded code, in milliseconds. By then the
+ * current screen's own files have arrived, and the user has rarely opened anything else yet.
+ */
 export const PREFETCH_DELAY_MS = 5000;
 
-/** Some of the page's own code could not be fetched. */
+/** The error for a lazily loaded part of the app's code that could not be downloaded. */
 export class DownloadError extends Error {
   constructor(options?: ErrorOptions) {
     super('Part of Paxoscope could not be downloaded', options);

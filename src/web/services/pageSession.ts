@@ -30,10 +30,16 @@ import type { BrowserHistory } from './url/navigation.ts';
 import type { UrlOptions } from './url/urlHash.ts';
 
 export interface PageOptions extends SessionOptions {
-  /** An embed goes on to choose its slides, so its address must have been opened to the end. */
+  /**
+   * Whether the page is embedded in another one. An embed selects its slides after startup, so
+   * startup must then wait until the content of its URL is fully open.
+   */
   readonly isEmbedded?: boolean;
   readonly link: UrlOptions;
-  /** With a digest, loads that version if it is still available. */
+  /**
+   * Loads a bundled scenario. If a digest is given, it loads that version of the scenario if it is
+   * still available.
+   */
   loadScenario(id: string, digest?: string): Promise<ScenarioLoadResult>;
   loadCatalogue(size: CatalogueSize): Promise<readonly CatalogueEntry[]>;
   /** Reads the file of a bundled playlist. */
@@ -41,10 +47,10 @@ export interface PageOptions extends SessionOptions {
   readonly tabState: TabStateStorage;
   readonly saving: SavingEnvironment;
   readonly history: BrowserHistory;
-  /** Runs searches without blocking the page. */
+  /** Runs the model checker's searches without blocking the page. */
   readonly explorer: Explorer;
   readonly checker: TraceChecker;
-  /** Saves which panels the user has hidden. */
+  /** Saves the user's layout choices, such as a collapsed sidebar and the current screen. */
   readonly layoutStorage?: LayoutStorage;
   readonly playlistStorage?: PlaylistStorage;
   /** Called with the initial view while the scenario is still loading. */
@@ -54,13 +60,20 @@ export interface PageOptions extends SessionOptions {
 /** Stores a tab's state as text. It never throws, even if storage is blocked or full. */
 export interface TabStateStorage {
   /**
-   * After a reload, returns this tab's state. Otherwise returns the latest one, unless the URL
-   * asks for something else.
+   * Returns the stored state to start from. After a reload, that is this tab's own state. Otherwise
+   * it is the latest state of any tab, unless the URL says what to open.
    */
   load(urlHasContent: boolean): string | null;
-  /** @param isForDevice a new tab is to begin with it, too */
+  /**
+   * Stores this tab's state, and returns how long it will be kept.
+   * @param isForDevice whether to store it for the whole browser too, so that a new tab starts from
+   *   it
+   */
   save(text: string, isForDevice: boolean): Lifetime;
-  /** Removes this tab's state and the device's, each if it passes the test. */
+  /**
+   * Removes the state stored for this tab and the state stored for new tabs, each only if `isGone`
+   * returns true for it.
+   */
   forget?(isGone: (text: string) => boolean): void;
   /** Calls back once, after a short idle period or at most a few seconds. */
   onIdle(callback: () => void): void;
@@ -72,11 +85,17 @@ export interface TabStateStorage {
 export interface PlaylistStorage {
   load(): SavedPlaylist | null;
   save(playlist: SavedPlaylist | null): void;
-  /** Whether it was saved by a release that may not have kept its edits as a draft. */
+  /**
+   * Whether the stored playlist was saved by an earlier release, which may not have kept the user's
+   * edits as a draft.
+   */
   isFromEarlierRelease?(): boolean;
 }
 
-/** What the diagrams need. Home's film and the thumbnails of slides provide only this. */
+/**
+ * The part of the page's session that the diagrams need. The animation on Home and the slide
+ * thumbnails provide only this part.
+ */
 export interface DiagramSession extends Session {
   /** Reports an unexpected error and how to continue. */
   reportError(error: Error): void;
@@ -93,7 +112,10 @@ export interface PageSession extends DiagramSession {
   readonly drafts: Pick<Drafts, 'store' | 'savePlaylist'> & {
     open(id: string): Promise<void>;
   };
-  /** Runs a change that replaces the run by another version of the same saved run. */
+  /**
+   * Runs `change`, which replaces the open run with another version of it. The new version
+   * continues the same saved run instead of starting a new one.
+   */
   continueRun<T>(change: () => T): T;
   readonly puzzleGame: PuzzleGame;
   /** UI state of the Safety panel. */
@@ -108,14 +130,17 @@ export interface PageSession extends DiagramSession {
   readonly imported: StoreApi<ImportedContent | null>;
   readonly checker: TraceChecker;
   readonly checkProgress: StoreApi<TaskProgress | null>;
-  /** Returns to what was on screen before the view last changed. */
+  /** Returns to what was on screen before the last change of screen. */
   undoViewChange(): Promise<void>;
 }
 
 export interface ScenarioActions {
   /** The bundled scenarios, without the texts that only Search needs. */
   readonly catalogue: readonly CatalogueEntry[];
-  /** The same with those texts. It is downloaded once, or again after a failure. */
+  /**
+   * Loads the list of bundled scenarios including the texts that only *Search* needs. It is
+   * downloaded once, or again after a failure.
+   */
   loadFullCatalogue(): Promise<readonly CatalogueEntry[]>;
   /** Loads a bundled scenario without opening it. */
   load(id: string): Promise<ScenarioLoadResult>;
@@ -134,7 +159,10 @@ export interface ScenarioActions {
    * current run intact.
    */
   openText(text: string): Promise<void>;
-  /** Like `openText`. Several files are treated as the logs of one run. */
+  /**
+   * Opens files that contain a scenario, playlist, trace or client history. Several files are
+   * treated as the logs of one run. Invalid input is reported and leaves the current run intact.
+   */
   openFiles(files: readonly File[]): Promise<void>;
   follow(link: UrlOptions): Promise<void>;
   /**
@@ -148,12 +176,18 @@ export interface ScenarioActions {
 export interface SharingActions extends RunDeletion {
   /** Encodes the current branch and cursor for {@link createRunHash}. */
   share(): EncodedLink;
-  /** Whether the user has asked to share their speaker notes and solutions. Opening another run ends that. */
+  /**
+   * Whether the user has chosen to include speaker notes and solutions in what they share. It is
+   * reset when another run is opened.
+   */
   readonly includesPrivateParts: StoreApi<boolean>;
-  /** Saves immediately instead of when idle. */
+  /** Saves the session immediately, instead of waiting until the page is idle. */
   saveNow(): void;
   readonly saving: StoreApi<SavingState>;
-  /** The runs and attempts, most recently changed first, and which of them is open. */
+  /**
+   * Returns the saved runs and exercise attempts, most recently changed first, each with whether it
+   * is the open one.
+   */
   listRuns(): readonly (RunSummary & { readonly isOpen: boolean })[];
 }
 

@@ -1,9 +1,15 @@
 /** Browser storage that never throws. It may be missing, full or blocked, and then nothing is saved. */
 export interface SafeStorage {
-  /** The keys of this page, without their common prefix. Other pages may share its origin. */
+  /**
+   * Returns Paxoscope's keys in this storage, without their common prefix. Keys of other pages on
+   * the same origin are left out.
+   */
   keys(): readonly string[];
   read(key: string): string | null;
-  /** Null removes the key. @returns whether the storage took it */
+  /**
+   * Stores the text under the key, or removes the key if `text` is null.
+   * @returns whether the storage accepted the write
+   */
   write(key: string, text: string | null): boolean;
 }
 
@@ -17,13 +23,17 @@ function attempt<T>(action: () => T): T | undefined {
   }
 }
 
-/** Undefined if the text is missing or damaged. */
+/** Parses JSON from storage. Returns undefined if the text is missing or damaged. */
 export const parseStored = (
   text: string | null,
   reviver?: (name: string, value: unknown) => unknown,
 ): unknown => attempt(() => JSON.parse(text ?? '', reviver));
 
-/** @param getStorage a function, because even accessing a storage can throw */
+/**
+ * Wraps local or session storage so that it never throws.
+ * @param getStorage returns the storage. It is a function because even accessing `localStorage` can
+ *   throw.
+ */
 export function createSafeStorage(getStorage: () => Storage): SafeStorage {
   return {
     keys: () =>

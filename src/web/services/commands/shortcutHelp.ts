@@ -9,7 +9,7 @@ import { PRESENTATION_COMMANDS } from './presentationCommands.ts';
 
 export interface ShortcutRow {
   readonly keys: readonly string[];
-  /** May have several lines. */
+  /** What the keys do. It may have several lines if they have several alternative meanings. */
   readonly description: string;
 }
 
@@ -19,8 +19,8 @@ export interface ShortcutGroup {
 }
 
 /**
- * Groups shortcuts by where they apply. The lesson group lists only keys that behave differently
- * during a lesson.
+ * Returns the keyboard shortcuts for *Help*, grouped by where they apply. The group for lessons
+ * lists only the keys that behave differently during a lesson.
  */
 export function getAllShortcutGroups(preferences: Preferences): readonly ShortcutGroup[] {
   const goToNotice = { label: 'Go to the buttons of the notice or the caption', keys: NOTICE_KEY };
@@ -50,7 +50,10 @@ export function getPresentationShortcuts(preferences: Preferences): ShortcutGrou
   };
 }
 
-/** For these commands the hint is more informative than the button label. */
+/**
+ * Returns a command with its hint as its label. It is used in the table of shortcuts, for commands
+ * whose hint is more informative than their button label.
+ */
 const withHintAsLabel = (command: Pick<Command<never>, 'hint' | 'keys'>): LabelledCommand => ({
   ...command,
   label: command.hint,
@@ -59,8 +62,8 @@ const withHintAsLabel = (command: Pick<Command<never>, 'hint' | 'keys'>): Labell
 const textOf = ({ keys, description }: ShortcutRow) => `${keys.join(' ')} ${description}`;
 
 /**
- * A key bound to several mutually exclusive commands lists them all. Keys with the same commands
- * share a row.
+ * Builds the rows of a table of shortcuts. A key that is bound to several mutually exclusive
+ * commands lists them all, and keys with the same commands share a row.
  */
 function rowsOf(
   commands: readonly LabelledCommand[],
@@ -75,7 +78,10 @@ function rowsOf(
   return [...rows].map(([description, keys]) => ({ keys, description }));
 }
 
-/** Within one line, "or" would seem to continue a label's own list or clause. */
+/**
+ * Joins the labels of the commands that share a key with "or". They go on separate lines if there
+ * are more than two, or if a label has its own list or clause, which "or" would seem to continue.
+ */
 function describeAlternatives(labels: readonly string[]): string {
   const isPlainPair = labels.length <= 2 && !labels.some((label) => LIST_OR_CLAUSE.test(label));
   return labels

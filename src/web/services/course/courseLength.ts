@@ -9,7 +9,10 @@ import {
 } from '#engine/session/lesson/playlistSlides';
 import type { CatalogueEntry } from '../scenarios/loadScenario.ts';
 
-/** The lessons for a reader who has no lab to do, by number. */
+/**
+ * The numbers of the lessons that make up the short version of the course, for readers who are not
+ * doing a lab.
+ */
 export const SHORT_PATH: readonly number[] = [1, 2, 3, 4, 5, 6, 7, 9, 10, 14];
 
 const SECONDS_PER_SLIDE = 25;
@@ -28,7 +31,7 @@ export function estimateLessonMinutes(
   catalogue: readonly CatalogueEntry[],
 ): number {
   const entries = catalogue.filter(({ id }) => lesson.scenarios.includes(id));
-  // With the title and the recap.
+  // The 2 counts the title slide and the recap slide.
   const texts = 2 + sum(listTexts(lesson), ({ steps = 0 }) => 1 + steps);
   return estimateMinutes(
     texts + sum(entries, ({ beats }) => beats),
@@ -50,7 +53,10 @@ export function estimatePlaylistMinutes(slides: readonly LoadedSlide[]): number 
   );
 }
 
-/** A question between two slides of a run is asked only if the second follows the first. */
+/**
+ * Returns how many questions a playlist asks after a slide. A question between two slides of a
+ * scenario is asked only if the playlist shows the second slide directly after the first.
+ */
 function countQuestionsAfter(slide: LoadedSlide, next: LoadedSlide | undefined): number {
   if (!isRunSlide(slide)) return 0;
   const { scenario, index } = slide;
@@ -62,7 +68,9 @@ function countQuestionsAfter(slide: LoadedSlide, next: LoadedSlide | undefined):
     .length;
 }
 
-/** To the nearest half hour, from one hour up: "2 hours", "2½ hours". */
+/**
+ * Formats a duration of an hour or more to the nearest half hour, such as "2 hours" or "2½ hours".
+ */
 export function formatHours(minutes: number): string {
   const halves = Math.round(minutes / 30);
   return `${Math.floor(halves / 2)}${halves % 2 ? '½' : ''} ${halves === 2 ? 'hour' : 'hours'}`;

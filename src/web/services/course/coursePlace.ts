@@ -13,15 +13,21 @@ import {
 } from './courseProgress.ts';
 
 export interface CoursePlace {
-  /** Null in the tour. */
+  /** The lesson that the reader is in, or null if they are in the introductory tour. */
   readonly lesson: NumberedLesson | null;
-  /** From 0, the title. */
+  /** The index of the slide, counted from 0. In a lesson, slide 0 is the title slide. */
   readonly slide: number;
-  /** The id of the tour, or of the earlier version of the lesson, whose slide that is. */
+  /**
+   * The id of the deck that `slide` refers to, if that is the tour or an earlier version of the
+   * lesson.
+   */
   readonly version?: string;
 }
 
-/** The URL options that name a place. A card's address and its click both come from here. */
+/**
+ * Returns the URL options that open a slide of the course. A lesson card uses them for both its
+ * link and its click handler, so that the two agree.
+ */
 export function getSlideAddress({ lesson, slide, version }: CoursePlace): {
   readonly scenario: string;
   readonly slide: number;
@@ -32,8 +38,9 @@ export function getSlideAddress({ lesson, slide, version }: CoursePlace): {
 const getDeckId = (word: string | undefined): string | undefined => word?.split(':')[1];
 
 /**
- * The slide on which the reader stopped or, in a finished lesson, the next unfinished lesson. Null before
- * the course and after it. Progress without a slide continues from its latest milestone.
+ * Returns where the reader should continue the course: the slide on which they stopped or, if that
+ * lesson is finished, the next unfinished lesson. Returns null if they have not started the course
+ * or have finished it. If no slide is saved, it uses the lesson of the latest progress entry.
  */
 export function findPlaceToContinue(saved = parseProgress()): CoursePlace | null {
   const wasInTour = isTourScenario(getDeckId(saved.findLast(isPlace)));
@@ -55,11 +62,18 @@ export function findPlaceToContinue(saved = parseProgress()): CoursePlace | null
   return findPlaceInLesson(next, saved) ?? { lesson: next, slide: 0 };
 }
 
-/** A lesson is finished before its closing exercise. Any earlier place in it is a second reading. */
+/**
+ * Whether a saved position is in the lesson's last section. A lesson counts as finished before its
+ * closing exercise, so a reader there is still working on it. At any earlier position in a finished
+ * lesson, they are only rereading it.
+ */
 const isInLastSection = ({ sections }: NumberedLesson, place: CoursePlace | null): boolean =>
   place !== null && place.slide + 1 >= (sections.at(-1)?.slide ?? 0);
 
-/** Where the reader left this lesson. Null if that was on its recap, or never. */
+/**
+ * Returns the slide on which the reader left this lesson. Returns null if they never opened it, or
+ * left it on its final recap slide.
+ */
 export function findPlaceInLesson(
   lesson: NumberedLesson,
   saved: CourseProgress,

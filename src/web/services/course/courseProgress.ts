@@ -2,16 +2,23 @@ import type { NumberedLesson } from '#engine/scenario/course/course';
 import { createStoredText } from '../storage.ts';
 import { savePlaylistToContinue } from './playlistProgress.ts';
 
-/** Lessons are started and finished; the scenario of an exercise is solved. */
+/**
+ * An achievement in the reader's saved course progress. `started` and `finished` apply to a lesson,
+ * and `solved` to the scenario of an exercise.
+ */
 type Milestone = 'started' | 'finished' | 'solved';
 
 /**
- * A deck has at most one entry of each kind. Its place is `at:ID:SLIDE`, counted from 0, or
- * `at:ID:end`. `read:ID:2,6` has the first slides of its ticked sections, numbered from 1.
+ * The kinds of progress entry of which a deck (a lesson or the tour) has at most one each.
+ * `at:ID:SLIDE` is the reader's position, counted from 0, or `at:ID:end`. `read:ID:2,6` lists the
+ * first slide of each section that has been read, counted from 1.
  */
 type EntryKind = 'at' | 'read';
 
-/** Oldest first: milestones such as `finished:ID`, and the decks' entries. */
+/**
+ * The reader's saved progress in the course, as a list of entries, oldest first. They are
+ * milestones such as `finished:ID`, and positions such as `at:ID:3`.
+ */
 export type CourseProgress = readonly string[];
 
 const stored = createStoredText('progress');
@@ -27,7 +34,10 @@ export function recordMilestone(milestone: Milestone, id: string): void {
   if (!saved.includes(word)) save([...saved, word]);
 }
 
-/** Replaces the deck's entry of that kind, which thereby becomes the latest. */
+/**
+ * Saves the reader's position (`at`) or read sections (`read`) for a lesson, replacing its earlier
+ * entry of that kind. The new entry goes last, so that it counts as the most recent.
+ */
 export function recordEntry(kind: EntryKind, id: string, value: string): void {
   const prefix = `${kind}:${id}:`;
   const others = parseProgress().filter((word) => !word.startsWith(prefix));
@@ -46,7 +56,10 @@ export function resetProgress(): void {
   save([]);
 }
 
-/** Brings back what a reset erased. What was done since stays, and its places are the latest. */
+/**
+ * Restores the course progress that a reset erased. Progress made since the reset is kept, and its
+ * positions count as the most recent.
+ */
 export function restoreProgress(erased: CourseProgress): void {
   const since = parseProgress();
   save(erased);
@@ -59,7 +72,11 @@ export function restoreProgress(erased: CourseProgress): void {
   }
 }
 
-/** Progress in any version counts. An exercise that opens the lesson is only a warm-up. */
+/**
+ * Returns whether the reader has started a lesson, finished it, and solved its exercise. Progress
+ * in any version of the lesson counts. An exercise at the very start of a lesson is only a warm-up,
+ * and does not count.
+ */
 export function getLessonProgress(
   { versions }: Pick<NumberedLesson, 'versions'>,
   saved = parseProgress(),

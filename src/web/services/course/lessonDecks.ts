@@ -22,13 +22,20 @@ import type { PageOptions } from '../pageSession.ts';
 
 type LoadScenario = PageOptions['loadScenario'];
 
-/** Presents each scenario of the course within its lesson, and those of the tour within the tour. */
+/**
+ * Loads scenarios together with their deck, which is the sequence of slides of the lesson or tour
+ * that they belong to. This lets a course scenario be presented within its lesson.
+ */
 export interface LessonDecks {
-  /** Also fetches the rest of the scenario's lesson, so that `findDeck` does not have to wait. */
+  /**
+   * Loads a scenario. It also fetches the other scenarios of the same lesson, so that `findDeck`
+   * can be synchronous.
+   */
   readonly loadScenario: LoadScenario;
   /**
-   * The lesson's deck, at its beginning for the first scenario and otherwise at the scenario's first
-   * slide. Null for a scenario that is in no such deck, or that runs with other settings.
+   * Returns the deck of the lesson that a scenario belongs to. The deck is positioned at its
+   * beginning for the lesson's first scenario, and otherwise at the scenario's first slide. Returns
+   * null if the scenario is in no lesson, or if its settings have been changed.
    */
   findDeck(scenario: Scenario, id: string | null): ActivePlaylist | null;
 }
@@ -37,7 +44,10 @@ export function createLessonDecks(download: LoadScenario): LessonDecks {
   const fetched = new Map<string, Scenario>();
   const pending = new Map<string, ReturnType<LoadScenario>>();
 
-  /** A deck asks for all of its scenarios at once, and each of them for the others. */
+  /**
+   * Downloads a scenario, sharing any download of it that is in progress. A deck requests all of
+   * its scenarios at once, and each of those requests also prefetches the others.
+   */
   const load: LoadScenario = (id, digest) => {
     if (digest !== undefined) return download(id, digest);
     const loading = pending.get(id) ?? download(id).finally(() => pending.delete(id));
@@ -76,8 +86,10 @@ export function createLessonDecks(download: LoadScenario): LessonDecks {
 }
 
 /**
- * A version of a lesson, at its title, or the tour, which has no title slide and its own recap.
- * @param scenarios the version's scenarios, in its order
+ * Builds the deck (the sequence of slides) for a version of a lesson or for the tour, positioned at
+ * its first slide. A lesson gets a title slide and a recap slide. The tour has no title slide, and
+ * supplies its own recap.
+ * @param scenarios the loaded scenarios of `version`, in its order
  */
 export function createDeck(version: LessonVersion, scenarios: readonly Scenario[]): ActivePlaylist {
   const lesson = findLesson(version.id);

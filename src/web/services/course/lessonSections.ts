@@ -4,7 +4,10 @@ import type { LessonSection } from '#engine/scenario/course/types';
 import type { ActivePlaylist } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
 
-/** The outline of a lesson or of the tour. */
+/**
+ * Returns the outline of a lesson or of the tour: the title and first slide of each section, ending
+ * with the recap.
+ */
 export function listSections(deck: ActivePlaylist): readonly LessonSection[] {
   return [...listTopics(deck), { title: 'Recap', slide: deck.slides.length }];
 }

@@ -19,7 +19,10 @@ const BUG_SECTION_TITLES: Readonly<Record<NonNullable<CatalogueEntry['breaks']>,
   nothing: 'Bugs that only cost time or messages',
 };
 
-/** One entry stands for all chapters. */
+/**
+ * Returns the catalogue entry for the introductory tour. A single entry represents all of the
+ * tour's chapters.
+ */
 function getTourEntries(catalogue: readonly CatalogueEntry[]): SearchEntry[] {
   const entries = findEntries(catalogue, TOUR.scenarios);
   return findEntries(catalogue, [TOUR_ID]).map((first) => ({
@@ -31,7 +34,10 @@ function getTourEntries(catalogue: readonly CatalogueEntry[]): SearchEntry[] {
   }));
 }
 
-/** The listed scenarios outside the course. */
+/**
+ * Returns the scenarios outside the course, grouped into sections such as puzzles, bugs and lab
+ * tests. Unlisted scenarios are left out.
+ */
 export function getLibrarySections(catalogue: readonly CatalogueEntry[]): CatalogueSection[] {
   const listed = catalogue.filter(
     ({ id }) => !UNLISTED_IDS.has(id) && !findLesson(id) && !isTourScenario(id) && !findPuzzle(id),
@@ -67,7 +73,10 @@ export function getLibrarySections(catalogue: readonly CatalogueEntry[]): Catalo
 
 export type TitledEntries = Pick<CatalogueSection, 'title' | 'entries'>;
 
-/** Every scenario, for a `<select>`: by lesson, then the library, and the unlisted ones last. */
+/**
+ * Returns every scenario, grouped for a `<select>`: first by lesson, then the other sections of the
+ * library, and the unlisted ones last.
+ */
 export function getScenarioGroups(catalogue: readonly CatalogueEntry[]): TitledEntries[] {
   return [
     ...COURSE_LESSONS.map((lesson) => ({

@@ -20,7 +20,11 @@ type DeckFile = WantedDeck & SavedPlaylist;
 
 type Failure = { readonly problem: Problem };
 
-/** The deck that a place names, before its slides are loaded. A lesson draft has none. */
+/**
+ * Returns the file and the slide position of the deck (a lesson or playlist) that a link or stored
+ * page state refers to, without loading its slides. Returns null if it refers to no deck, as for a
+ * draft of a lesson, or a problem if the playlist cannot be read.
+ */
 export async function findDeckOfPlace(
   { drafts }: PageStores,
   { fetchPlaylist }: DeckSources,
@@ -56,8 +60,9 @@ export async function findDeckOfPlace(
 }
 
 /**
- * Shows a deck at its slide.
- * @param hasRun the open run belongs to the place, so its event and actions stay if it is at that slide
+ * Opens a deck (a lesson or playlist) at its saved slide, loading its slides first if necessary.
+ * @param hasRun whether the run on screen was opened from the same link or stored state. If that
+ *   run is already at the wanted slide, its cursor and the user's actions are kept.
  */
 export async function openDeck(
   page: PageStores,
@@ -69,7 +74,8 @@ export async function openDeck(
   const { session, order, layout } = page;
   const { run } = session.record.getCurrentRun();
   const deck = 'slides' in wanted ? wanted : await loadDeck(page, sources, wanted, hasRun);
-  // The place's run is on the screen already, so the user may have gone elsewhere from it.
+  // The run was shown before the deck had loaded, so the user may have opened another one
+  // meanwhile.
   if (hasRun && session.record.getCurrentRun().run !== run) return;
   if ('problem' in deck) return session.notices.report(deck.problem);
   const at = Math.max(0, Math.min(deck.at, deck.slides.length - 1));
@@ -87,7 +93,11 @@ export async function openDeck(
   });
 }
 
-/** With `hasRun`, its slides of the open scenario refer to that very run. */
+/**
+ * Loads the slides of a deck (a lesson or playlist) from its file. If `hasRun` is true, the slides
+ * of the open scenario reuse its scenario object, so that they refer to the run that is already on
+ * screen.
+ */
 async function loadDeck(
   { session, order }: PageStores,
   { loadScenario }: DeckSources,
@@ -114,8 +124,9 @@ async function loadDeck(
 }
 
 /**
- * A lesson's own deck is saved as one entry, and any other playlist slide by slide. It remains that
- * lesson's deck even if an update has renamed or rewritten the lesson.
+ * Returns the id of the lesson if a playlist file is the deck of exactly one lesson, and otherwise
+ * null. Such a deck is saved as a single entry, whereas other playlists are saved slide by slide.
+ * It therefore stays that lesson's deck even if an update renames or rewrites the lesson.
  */
 export function findDeckId(file: string): string | null {
   const decoded = decodePlaylist(file);

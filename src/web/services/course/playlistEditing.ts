@@ -11,11 +11,13 @@ import { loadScenarioFromText } from '../scenarios/loadScenario.ts';
 import { createDeck } from './lessonDecks.ts';
 import { activate, loadSharedScenario, withSlideStepping } from './playlists.ts';
 
-// What only the playlist's editor needs, so that it is downloaded with that.
+// The code that only the playlist editor needs, in its own module so that it is downloaded with the
+// editor.
 
 /**
- * All slides of a bundled scenario or, if it is part of a lesson or the tour, of that deck. Rejects
- * if a file cannot be loaded.
+ * Loads the slides to add to a playlist for a bundled scenario. If the scenario is part of a lesson
+ * or the tour, these are all slides of that lesson or tour. The promise rejects if a file cannot be
+ * loaded.
  */
 export async function loadLessonSlides(
   session: PageSession,
@@ -29,7 +31,10 @@ export async function loadLessonSlides(
     : getScenarioSlides(await load(id), id);
 }
 
-/** The slides of a lesson that the user wrote. Throws if it is damaged. */
+/**
+ * Returns the slides of a lesson that the user wrote, given the text of its file, for adding to a
+ * playlist. It throws if the file is damaged.
+ */
 export function loadDraftSlides({ slides }: LoadedPlaylist, text: string): readonly LoadedSlide[] {
   const loaded = loadScenarioFromText(text);
   if ('problem' in loaded) throw new Error(loaded.problem.reason);
@@ -41,8 +46,9 @@ export function loadDraftSlides({ slides }: LoadedPlaylist, text: string): reado
 }
 
 /**
- * Saves an edit as a draft. Stays on the current slide, or moves to a nearby one if it was removed.
- * Turns a single lesson into a playlist.
+ * Makes an edited playlist the active one, and saves it as a draft. The view stays on the current
+ * slide, or moves to a nearby one if that slide was removed. If only a single lesson was open, it
+ * becomes a playlist.
  */
 export function updatePlaylist(
   { order, store, lessonPlayer, drafts }: PageSession,

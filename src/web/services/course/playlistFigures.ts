@@ -5,7 +5,10 @@ import type { TextEntry } from '#engine/scenario/format/playlist';
 import type { TextSlide } from '#engine/session/lesson/playlistSlides';
 import { digestToHex, EMPTY_DIGEST, updateDigest } from '#lib/digest';
 
-/** Older playlists have no `figure` key. These are the digests of their headings and texts. */
+/**
+ * Identifies the built-in figure of a text slide in an older playlist, which has no `figure` key.
+ * Each key is the digest of a slide's heading and text.
+ */
 const FIGURES_BY_WORDING: ReadonlyMap<string, FigureName> = new Map([
   ['5e36c72ab6b82c78', 'replicas'],
   ['cebfe27d1c10cf39', 'last-seat'],
@@ -26,7 +29,10 @@ const FIGURES_BY_WORDING: ReadonlyMap<string, FigureName> = new Map([
 export const listBundledTexts = (): readonly SlideText[] =>
   [TOUR, ...COURSE_LESSONS.flatMap(({ versions }) => versions)].flatMap(listTexts);
 
-/** A slide with a figure takes its colours and steps from the built-in slide with that figure. */
+/**
+ * Converts a playlist's text entry to a slide. If it has a figure, its value colours and animation
+ * steps are copied from the built-in slide with that figure.
+ */
 export function toTextSlide({ heading = '', text, figure: named }: TextEntry): TextSlide {
   const wording = digestToHex(updateDigest(EMPTY_DIGEST, `${heading}\n${text}`));
   const figure = named ?? FIGURES_BY_WORDING.get(wording);

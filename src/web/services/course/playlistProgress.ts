@@ -12,7 +12,10 @@ export interface PlaylistToContinue extends SavedPlaylist {
 
 export const storedPlaylistToContinue = createStoredText('progress.playlist');
 
-/** Null forgets it. */
+/**
+ * Saves the playlist that the user is presenting, so that they can continue it later. Passing null
+ * clears the saved playlist.
+ */
 export function savePlaylistToContinue(playlist: ActivePlaylist | null): void {
   const saved = playlist && { ...toSavedPlaylist(playlist), title: playlist.title };
   storedPlaylistToContinue.write(saved ? JSON.stringify(saved) : '');
@@ -20,7 +23,10 @@ export function savePlaylistToContinue(playlist: ActivePlaylist | null): void {
 
 export const hasPlaylistToContinue = (): boolean => storedPlaylistToContinue.read() !== '';
 
-/** The unfinished playlist that was presented after any lesson, unless its draft has been deleted. */
+/**
+ * Returns the unfinished playlist that the user can continue. Returns null if there is none, if the
+ * user has since presented a lesson, or if the playlist's draft has been deleted.
+ */
 export function findPlaylistToContinue(
   drafts: readonly { readonly id: string }[],
   text = storedPlaylistToContinue.read(),
@@ -31,10 +37,17 @@ export function findPlaylistToContinue(
   return isDeleted ? null : { ...saved, title: String(JSON.parse(text).title) };
 }
 
-/** What the last reset erased, in three lines: the course, the puzzles and the playlist to continue. */
+/**
+ * The stored backup that *Undo reset* restores. It has three lines: the course progress, the solved
+ * puzzles and the playlist to continue.
+ */
 export const erasedProgress = createStoredText('progress.erased');
 
-/** The progress has a copy of the playlist to continue, which must go with its draft. */
+/**
+ * Call this when drafts are deleted. The saved course progress includes a copy of the playlist that
+ * the user was presenting. If that playlist is one of these drafts, this removes the copy, both
+ * from the progress and from the backup that *Undo reset* restores.
+ */
 export function forgetPlaylistDraft(ids: ReadonlySet<string>): void {
   for (const stored of [storedPlaylistToContinue, erasedProgress]) {
     const lines = stored.read().split('\n');

@@ -31,7 +31,10 @@ import { toTextSlide } from './playlistFigures.ts';
 type PlaylistLoadResult = { readonly programme: LoadedPlaylist } | { readonly problem: Problem };
 type LoadScenario = (id: string) => Promise<ScenarioLoadResult>;
 
-/** The text is untrusted. A problem gives the location and reason of the error. */
+/**
+ * Parses the untrusted text of a playlist file, and loads its scenarios and slides. On failure it
+ * returns a problem with the location and reason of the error.
+ */
 export async function loadPlaylist(text: string, load: LoadScenario): Promise<PlaylistLoadResult> {
   const decoded = decodePlaylist(text);
   if (!decoded.ok) return toPlaylistProblem(decoded.pointer, decoded.reason);
@@ -64,7 +67,10 @@ export async function loadPlaylist(text: string, load: LoadScenario): Promise<Pl
   return { programme: { title, slides } };
 }
 
-/** The slides that an entry stands for. Throws a ParseError if they do not exist. */
+/**
+ * Returns the slides that one entry of a playlist file refers to, such as all slides of a lesson.
+ * Throws a `ParseError` if they do not exist.
+ */
 async function expandEntry(
   entry: PlaylistEntry,
   pointer: string,
@@ -122,7 +128,10 @@ async function resolveScenario(
   throw new ParseError(pointer, `there is no scenario "${written.slice(0, 80)}" here`);
 }
 
-/** Replaces a lesson's deck by the version that the open scenario's id names in an embed. */
+/**
+ * Switches the open lesson to the version that the scenario id in an embed's URL names, if that is
+ * not the version already loaded.
+ */
 export async function enterNamedDeck(session: PageSession): Promise<void> {
   const deck = session.order.getState();
   const { scenarioId } = session.store.getState();
@@ -133,7 +142,10 @@ export async function enterNamedDeck(session: PageSession): Promise<void> {
   session.order.setState(createDeck(version, await Promise.all(scenarios)), true);
 }
 
-/** Reuses the playlist's own scenario object, so that added slides continue the same run. */
+/**
+ * Loads a scenario for use in a playlist. If the playlist already has that scenario, the same
+ * object is reused, so that added slides continue the same run.
+ */
 export async function loadSharedScenario(
   { scenarios }: PageSession,
   { slides }: LoadedPlaylist,
@@ -145,7 +157,10 @@ export async function loadSharedScenario(
   return withSlideStepping(loaded.scenario);
 }
 
-/** In a playlist every scenario is stepped by slides, whatever its own setting. */
+/**
+ * Returns the scenario, changed if necessary so that it advances slide by slide rather than event
+ * by event. Every scenario in a playlist must advance that way.
+ */
 export function withSlideStepping(scenario: Scenario): Scenario {
   if (getDefaultSteppingMode(scenario) === 'beats') return scenario;
   return { ...scenario, playback: { speed: 0.1, ...scenario.playback, step: 'beats' } };
@@ -181,14 +196,20 @@ export async function getCurrentPlaylist({
   return { title: scenario.title, slides: getScenarioSlides(scenario, id) };
 }
 
-/** The slides that *Present* shows. A run of the user's own has none, since it goes from stop to stop. */
+/**
+ * Returns the slides that *Present* shows: the active playlist, or else the open scenario's slides.
+ * The user's own run has no slides, because it is presented phase by phase.
+ */
 export function getPresentedPlaylist({ order, store }: PageSession): LoadedPlaylist {
   const { scenario, scenarioId } = store.getState();
   const slides = isOwnRun(scenario) ? [] : getScenarioSlides(scenario, scenarioId);
   return order.getState() ?? { title: scenario.title, slides };
 }
 
-/** A scenario with a changed seed or protocol has to be written out in full. */
+/**
+ * Whether the scenario is identical to the bundled scenario with this id. If its seed or protocol
+ * was changed, a playlist cannot refer to it by id and has to include it in full.
+ */
 async function isUnmodified(scenario: Scenario, id: string, load: LoadScenario): Promise<boolean> {
   const loaded = await load(id);
   return 'scenario' in loaded && digestScenario(loaded.scenario) === digestScenario(scenario);
@@ -213,6 +234,9 @@ export function startPlaylist(
   session.lessonPlayer.goToSlide(0);
 }
 
-/** An invalid playlist is reported and leaves the current run intact. */
+/**
+ * Opens the text of a playlist file in the presentation. If the playlist is invalid, the error is
+ * reported and the current run stays open.
+ */
 export const openPlaylistText = ({ screens }: PageSession, file: string): Promise<void> =>
   screens.goTo(createPlace({ view: 'stage', deck: { file, at: 0, isForeign: true } }));

@@ -2,41 +2,53 @@ import { max, sum } from 'd3-array';
 import { listTerms } from '#engine/scenario/course/findTerms';
 import type { Keyword, SearchQuery } from './searchQuery.ts';
 
-/** A text that is ready to be searched. */
+/** A piece of searchable text, such as one slide, with the glossary terms that occur in it. */
 export interface Passage {
   readonly text: string;
-  /** The glossary terms that it uses. */
+  /** The glossary terms that occur in `text`. */
   readonly terms: readonly string[];
 }
 
 export const createPassage = (text: string): Passage => ({ text, terms: listTerms(text) });
 
-/** Something that Search can list, with the texts that it is found by. */
+/** An item that the *Search* dialog can list, with the texts that a query is matched against. */
 export interface Searchable<Item> {
   readonly item: Item;
-  /** What it is about: its title, summary and topics. */
+  /** The text that says what the item is about: its title, summary and extra search words. */
   readonly subject: Passage;
-  /** What it only mentions. A lesson has a passage for each slide. */
+  /**
+   * The item's body text, in which a match counts only as a mention. A lesson has one passage for
+   * each slide.
+   */
   readonly passages: readonly Passage[];
-  /** The number of the lesson that it is. */
+  /** The lesson's number, if the item is a lesson. */
   readonly lesson?: number | undefined;
 }
 
 export interface Match<Item> {
   readonly item: Item;
-  /** Whether it has every keyword of the query. */
+  /** Whether the item contains every keyword of the query. */
   readonly isComplete: boolean;
-  /** Whether it is about the query, and does not only mention it. */
+  /**
+   * Whether the query matches the item's subject, rather than only being mentioned in its body
+   * text.
+   */
   readonly isOnTopic: boolean;
 }
 
-/** How strongly an item is tied to a keyword. */
+/**
+ * The score for where a search keyword occurs in an item: the item is the lesson that teaches it,
+ * has it in its title, summary or topics, only mentions it, or lacks it.
+ */
 const STRENGTHS = { taught: 3, subject: 2, mentioned: 1, absent: 0 } as const;
 
-/** Where an item has a keyword. */
+/** Where, and how strongly, one search keyword occurs in one searchable item. */
 interface Occurrence {
   readonly strength: number;
-  /** For each of the item's passages, whether it has the keyword. */
+  /**
+   * For each of the item's passages (such as its slides), whether that passage contains the
+   * keyword.
+   */
   readonly inPassages: readonly boolean[];
   readonly passageCount: number;
 }
@@ -59,7 +71,10 @@ function findOccurrence(keyword: Keyword, searched: Searchable<unknown>): Occurr
   return { strength: getStrength(), inPassages, passageCount };
 }
 
-/** A rare keyword says more about a query than a common one. One that occurs nowhere has no weight. */
+/**
+ * Returns the weight of a search keyword, given its occurrences in all items. A rare keyword weighs
+ * more than a common one, and one that occurs nowhere weighs 0.
+ */
 function getWeight(occurrences: readonly Occurrence[]): number {
   const found = occurrences.filter(({ strength }) => strength !== STRENGTHS.absent);
   if (found.length === 0) return 0;
@@ -68,13 +83,19 @@ function getWeight(occurrences: readonly Occurrence[]): number {
   return Math.log(1 + total / count);
 }
 
-/** With this many passages, a keyword earns half of the most that repeating it can earn. */
+/**
+ * Controls the score bonus for a keyword that occurs in several passages of an item. With this many
+ * passages, the keyword gets half of the maximum bonus.
+ */
 const TYPICAL_PASSAGE_COUNT = 3;
 
-/** The share of a query's weight that an item must have to match at all, unless it teaches one of its terms. */
+/**
+ * The minimum share of a query's total keyword weight that an item must contain in order to match.
+ * A lesson that teaches one of the query's glossary terms is exempt.
+ */
 const MIN_SHARE = 0.4;
 
-/** The items that have all or much of the query, the best first. */
+/** Returns the items that contain all or much of the query, with the best match first. */
 export function rankMatches<Item>(
   { keywords, terms }: SearchQuery,
   all: readonly Searchable<Item>[],

@@ -5,14 +5,19 @@ import { type CourseProgress, findEntry } from './courseProgress.ts';
 import { listSections } from './lessonSections.ts';
 
 export interface TickedSection extends LessonSection {
-  /** A topic is ticked by reading it, an exercise by solving it, and the recap by finishing on it. */
+  /**
+   * The kind of section, which decides how it earns its check mark: a topic by being read, an
+   * exercise by being solved, and the recap by finishing the lesson on it.
+   */
   readonly kind: 'topic' | 'exercise' | 'recap';
-  /** Numbered from 1, like `slide`. */
+  /** The number of the section's last slide, counted from 1 like `slide`. */
   readonly lastSlide: number;
   readonly isTicked: boolean;
 }
 
-/** The outline of a lesson or of the tour, with what the reader has done of it. */
+/**
+ * Returns the sections of a lesson or of the tour, each with whether the reader has completed it.
+ */
 export function listTickedSections(deck: ActivePlaylist, saved: CourseProgress): TickedSection[] {
   const sections = listSections(deck);
   return sections.map((section, i) => {
@@ -29,8 +34,9 @@ export function listTickedSections(deck: ActivePlaylist, saved: CourseProgress):
 }
 
 /**
- * The scenarios that must be solved to tick a section with these slides. A warm-up among other runs
- * need not be, and neither must an exercise whose point is that it has no solution.
+ * Returns the ids of the exercises that must be solved to complete a section with these slides. The
+ * list is empty if the section also has ordinary runs, because its exercise is then only a warm-up.
+ * An exercise that deliberately has no solution is left out.
  */
 function listExercises(slides: readonly LoadedSlide[]): readonly (string | null)[] {
   const runs = slides.filter(isRunSlide);

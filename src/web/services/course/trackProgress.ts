@@ -6,9 +6,11 @@ import { savePlaylistToContinue } from './playlistProgress.ts';
 import { listTickedSections, type TickedSection } from './sectionTicks.ts';
 
 /**
- * Progress counts what was done, so only Next ticks a section or moves the reader's place. A jump to
- * another slide, or a look at a lesson in the sandbox, does neither.
- * @param hasDraft whether a playlist's draft is still stored. The progress must not get a copy of a deleted one.
+ * Subscribes to the session and records the reader's progress in the course. Only *Next* marks a
+ * section as read or moves the saved position. Jumping to another slide, or viewing a lesson in the
+ * sandbox, does neither.
+ * @param hasDraft whether a playlist's draft is still stored. A playlist whose draft has been
+ *   deleted must not be copied into the progress.
  */
 export function trackLessonProgress(
   { store, exercise, lessonPlayer }: Session,
@@ -34,14 +36,23 @@ export function trackLessonProgress(
 
 const isAtRecap = ({ at, slides }: ActivePlaylist): boolean => at === slides.length - 1;
 
-/** A lesson is started once its title slide is left. A playlist continues from any slide but its last. */
+/**
+ * Records that a slide of a lesson or playlist is shown. A lesson counts as started once the reader
+ * is past its title slide. A playlist that is being presented is saved for continuing later, unless
+ * it is on its last slide.
+ */
 function recordShown(deck: ActivePlaylist | null, isPresented: boolean): void {
   if (!deck || deck.at === 0) return;
   if (isPresented) savePlaylistToContinue(deck.lesson || isAtRecap(deck) ? null : deck);
   if (deck.lesson) recordMilestone('started', deck.lesson);
 }
 
-/** @param to the index of the slide that Next leads to, which is the current one before a question */
+/**
+ * Updates the saved progress when the reader presses *Next* in a lesson: the sections read, the
+ * position, and whether the lesson is finished.
+ * @param to the index of the slide that *Next* leads to. It is the current slide if a question
+ *   comes first.
+ */
 function recordNext(deck: ActivePlaylist, id: string, to: number): void {
   const hasLeftSlide = to > deck.at;
   const sections = listTickedSections(deck, parseProgress()).map((section) => {
@@ -60,8 +71,9 @@ function recordNext(deck: ActivePlaylist, id: string, to: number): void {
 }
 
 /**
- * The lesson that the reader leaves for the map becomes the one to continue. If it has no place yet,
- * as after a link to one of its slides, the slide on the screen becomes its place.
+ * Records that the reader has left a lesson for the course map on Home, which makes it the lesson
+ * to continue. If it has no saved position yet, as after a link to one of its slides, the current
+ * slide is saved.
  */
 function recordLeaving(deck: ActivePlaylist | null): void {
   recordShown(deck, true);
@@ -71,7 +83,11 @@ function recordLeaving(deck: ActivePlaylist | null): void {
   savePlace(deck.lesson, findEntry(saved, 'at', deck.lesson) ?? deck.at, read);
 }
 
-/** The ticks are stored even if there are none, since a place without them is an earlier release's. */
+/**
+ * Saves the reader's position in a lesson and the sections that they have read. The list of
+ * sections is stored even if it is empty, because a position without that list is taken to come
+ * from an earlier release.
+ */
 function savePlace(id: string, place: number | string, read: readonly TickedSection[]): void {
   const firstSlides = new Set(read.map(({ slide }) => slide));
   recordEntry('read', id, [...firstSlides].join());

@@ -6,13 +6,22 @@ import { showsRun } from '../url/urlOptions.ts';
 
 type Place = LivePlace | StoredPlace;
 
-/** The places at which the presentation was left. */
+/**
+ * The slides and the puzzle that the user last left, so that the page can offer a button such as
+ * *Back to slide 3*.
+ */
 export interface WayBack {
-  /** The latest slide. */
+  /** The slide that was presented most recently, or null. */
   readonly slide: Place | null;
-  /** The latest slide of a lesson or playlist, which may have linked to the other one. */
+  /**
+   * The most recent slide that was part of a lesson or playlist. It can differ from `slide`,
+   * because it may have linked to a separate scenario that was then presented.
+   */
   readonly deck: Place | null;
-  /** The puzzle that was left last, until the user leaves something other than a lesson. */
+  /**
+   * The puzzle that the user left most recently. It is remembered during a visit to a lesson, and
+   * forgotten when the user leaves anything else.
+   */
   readonly puzzle?: Place;
 }
 
@@ -28,7 +37,10 @@ export function afterLeaving({ puzzle, ...slides }: WayBack, place: LivePlace): 
   return { ...afterLeavingSlide(slides, place), ...(presentsDeck && puzzle && { puzzle }) };
 }
 
-/** The presentation of an experiment is part of an excursion, and does not count. */
+/**
+ * Updates the slides that the user can return to, after they have left `place`. Presenting an
+ * experiment or the user's own run is only a detour, and does not replace the remembered slide.
+ */
 function afterLeavingSlide(wayBack: WayBack, place: LivePlace): WayBack {
   const { view, deck, imported, lesson, scenario } = place;
   // Whoever has gone Home has left the lesson.
@@ -38,14 +50,20 @@ function afterLeavingSlide(wayBack: WayBack, place: LivePlace): WayBack {
   return lesson.slides > 0 && !isOwnRun(scenario) ? { ...wayBack, slide: place } : wayBack;
 }
 
-/** The way back to the slide that was presented last. */
+/**
+ * Returns the label and target of the button that goes back to the slide that was presented last,
+ * or null if there is no such slide.
+ */
 export function findWayToSlide({ slide }: WayBack, openId: string | null): WayBackOffer | null {
   if (!slide) return null;
   const number = Math.max(0, slide.deck?.at ?? slide.position?.slide ?? 0) + 1;
   return findWayToLink(slide, openId) ?? { label: `Back to slide ${number}`, place: slide };
 }
 
-/** The way back to a slide, if it links to the open scenario. */
+/**
+ * Returns the label and target of a *Back to lesson* button, if the slide at `place` has a link to
+ * the open scenario `openId`. Otherwise returns null.
+ */
 export function findWayToLink(place: Place | null, openId: string | null): WayBackOffer | null {
   const deck = place?.deck;
   if (!deck || !('slides' in deck) || openId === null) return null;

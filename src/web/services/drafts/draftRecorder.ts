@@ -12,16 +12,28 @@ import { createDraftFile, startLessonRecording } from './recordDraft.ts';
 const DELAY_MS = 300;
 const EVENTS_PER_SLICE = 50;
 
-/** Keeps the open draft's file up to date. Recording it replays the whole branch. */
+/**
+ * Keeps the scenario file of the open lesson draft up to date. Generating that file ("recording")
+ * replays the whole branch, so it is slow.
+ */
 export interface DraftRecorder {
-  /** Records after a pause and in slices, and then calls back. Another call begins anew. */
+  /**
+   * Regenerates the draft's file in the background, after a short delay and in small steps, and
+   * then calls `onDone`. Calling it again restarts the work.
+   */
   start(onDone: () => void): void;
-  /** Records what is left. A version that no file can hold is reported, and the one before it returned. */
+  /**
+   * Brings the draft's file up to date synchronously and returns it. If the latest version cannot
+   * be written as a file, the error is reported and the previous version is returned.
+   */
   finish(): DraftFile | undefined;
   isRefused(): boolean;
 }
 
-/** All that the file of the open lesson depends on. */
+/**
+ * Returns every value that the open lesson's file depends on. The file needs to be regenerated only
+ * if one of them has changed.
+ */
 export function getLessonInputs({ draft, record, store }: Session): readonly unknown[] {
   const { run, idAt } = record.getCaptionedBranch();
   return [run, draft.getState(), idAt(store.getState().length), store.getState().speed];
@@ -58,7 +70,7 @@ export function createDraftRecorder(
       let recording: ReturnType<typeof begin> | undefined;
       const inputs = getLessonInputs(session);
       function recordSlice(): void {
-        // Whatever has changed them is saved in its turn.
+        // If the inputs have changed, stop: that change triggers a save of its own.
         if (!shallow(inputs, getLessonInputs(session))) return;
         if (!isUpToDate()) {
           recording ??= begin();

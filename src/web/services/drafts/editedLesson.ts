@@ -5,8 +5,8 @@ import type { PageSession } from '../pageSession.ts';
 import { encodeDraftLessonLink, isLessonEdited } from './recordDraft.ts';
 
 /**
- * The slides of the lesson that the user is writing, as it is now. Links, embeds, files and slides
- * hold these in place of the run's own. Empty if there is no such lesson.
+ * Returns the captioned slides of the lesson that the user is writing, or an empty list if there is
+ * no such lesson. Links, embeds and exported files use these instead of the scenario's own slides.
  */
 export function getWrittenSlides(page: PageSession): readonly DraftSlide[] {
   if (page.layout.getState().view !== 'write' && !isLessonEdited(page)) return [];
@@ -16,7 +16,9 @@ export function getWrittenSlides(page: PageSession): readonly DraftSlide[] {
 
 export const hasWrittenSlides = (page: PageSession): boolean => getWrittenSlides(page).length > 0;
 
-/** Encodes that lesson, so that it opens at its first slide. */
+/**
+ * Encodes a link to the lesson that the user is writing, which opens at the lesson's first slide.
+ */
 export function encodeEditedLesson(page: PageSession): EncodedLink {
   const [first] = getWrittenSlides(page);
   return encodeDraftLessonLink(page, page.draft.getState(), {

@@ -8,8 +8,8 @@ import { findSlideOfQuestion } from '#engine/session/drafts/editDraft';
 import type { Session } from '#engine/session/session';
 
 /**
- * Sentences that name what the author has written and a file or link of the lesson cannot hold, with
- * the reasons. Undefined if nothing is left out.
+ * Returns a notice that lists the slides and questions that will be missing from the lesson's file
+ * or link, with the reason for each. Returns undefined if nothing is left out.
  */
 export function describeLeftOut({ draft, record, store, branches }: Session): string | undefined {
   const [lesson, branch] = [draft.getState(), record.getCaptionedBranch()];
@@ -38,6 +38,9 @@ export function describeLeftOut({ draft, record, store, branches }: Session): st
   return sentences.join(' ') || undefined;
 }
 
-/** Adds those sentences, if there are any, to the status of a file or link that was made. */
+/**
+ * Appends the notice about omitted slides and questions, if there is one, to the status message
+ * shown after a file or link was created.
+ */
 export const addLeftOut = (status: string, leftOut: string | undefined): string =>
   leftOut ? `${status} ${leftOut}` : status;

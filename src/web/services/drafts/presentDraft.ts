@@ -2,8 +2,9 @@ import { createSavedRunPlace, type PageStores, type Place } from '../url/place.t
 import { showsRun } from '../url/urlOptions.ts';
 
 /**
- * The presentation plays a draft's file, and the sandbox and the editor show the draft itself. From
- * now on, a change of screen opens the other at the same event.
+ * Keeps the open draft in the right form for the current screen. The presentation plays the draft's
+ * generated file, whereas the sandbox and the editor show the editable draft. After this call, each
+ * change of screen opens the other form at the same event if necessary.
  */
 export function followViewWithDraft(
   { session, layout, drafts, tracker }: PageStores,
@@ -15,7 +16,8 @@ export function followViewWithDraft(
     if (openId === null || !showsRun(view) || isPresented === (view === 'stage')) return;
     const lesson = drafts.findOwnLesson(openId, view);
     if (!lesson || isPresented === (lesson.presents !== undefined)) return;
-    // A what-if is no part of the draft.
+    // Changes that the user made while presenting are not part of the draft, so open it just before
+    // them.
     const { leftAtEvent } = session.store.getState().lesson;
     const openAt = isPresented && leftAtEvent ? leftAtEvent - 1 : session.record.getCursor();
     await open(createSavedRunPlace({ ...lesson, position: null, openAt }, view));

@@ -1,19 +1,26 @@
 import { offlineStore } from './offlineStore.ts';
 
 /**
- * Lets the page of a static host work offline. Browsers refuse each part of this without HTTPS, in
- * some private windows and where storage is blocked. The page then works online only.
+ * Sets up offline use for a page that is served by a static host. Browsers refuse this without
+ * HTTPS, in some private windows and where storage is blocked, and the page then works online only.
+ * @param makesCopy whether to register the service worker that stores the app's files
  */
 export async function startOfflineUse(buildId: string, makesCopy: boolean): Promise<void> {
   await Promise.allSettled([holdBuild(buildId), makesCopy && registerServiceWorker(buildId)]);
 }
 
-/** While the lock is held, a service worker keeps this build's files, whichever page registered it. */
+/**
+ * Takes a Web Lock named after this build, and holds it for as long as the page is open. While it
+ * is held, the service worker keeps this build's files, whichever page registered that worker.
+ */
 async function holdBuild(buildId: string): Promise<void> {
   await navigator.locks.request(buildId, { mode: 'shared' }, () => new Promise(() => {}));
 }
 
-/** Stores the page and watches for updates. Only a tab that accepts one reloads. */
+/**
+ * Registers the service worker that stores the app for offline use, and watches for updates. A tab
+ * reloads only if the user accepts the update in that tab.
+ */
 async function registerServiceWorker(buildId: string): Promise<void> {
   const { serviceWorker } = navigator;
   serviceWorker.ready.then(
@@ -28,7 +35,10 @@ async function registerServiceWorker(buildId: string): Promise<void> {
   });
   const registration = await serviceWorker.register('service-worker.js');
 
-  /** Any download may fail, so each one is watched. */
+  /**
+   * Watches the service worker that is being installed, and offers the update once it is ready.
+   * Each new worker is watched, because any download may fail.
+   */
   function watchDownload(): void {
     const worker = registration.installing;
     worker?.addEventListener('statechange', () => {
@@ -44,7 +54,10 @@ async function registerServiceWorker(buildId: string): Promise<void> {
     if (!document.hidden) registration.update().catch(() => {});
   });
 
-  /** A tab has no controller on a first visit or after a hard reload, and may then be up to date. */
+  /**
+   * Offers the user the new build. A tab has no controlling service worker on a first visit or
+   * after a hard reload, and may then be up to date already, so that is checked first.
+   */
   async function offerUpdate(): Promise<void> {
     if (controller || !(await isLatestBuild(buildId))) offlineStore.setState({ applyUpdate });
   }
@@ -58,7 +71,10 @@ async function registerServiceWorker(buildId: string): Promise<void> {
   }
 }
 
-/** The worker names each cache after its scope and build, and they are listed from the oldest. */
+/**
+ * Whether this build is the newest one that the service worker has cached. It relies on each cache
+ * being named after the worker's scope and build, and on caches being listed oldest first.
+ */
 async function isLatestBuild(buildId: string): Promise<boolean> {
   const [{ scope }, names] = await Promise.all([navigator.serviceWorker.ready, caches.keys()]);
   return names.findLast((name) => name.includes(` ${scope} `))?.endsWith(` ${buildId}`) ?? true;

@@ -8,25 +8,37 @@ import { formatServers } from '#protocols/shared/ruleText';
 import type { Vote } from '#protocols/shared/vote';
 import { type Address, formatAddress } from '#simulator/address';
 
-/** How far the tests have searched *Break Paxos*. They check these numbers. */
+/**
+ * The size of the exhaustive search that found no solution to the puzzle *Break Paxos*: the maximum
+ * number of dropped messages, and the number of runs tried. Tests check these numbers.
+ */
 export const SEARCH = { maxDrops: 4, runCount: 2442 };
 
-/** Why a run of *Break Paxos* has chosen only one value. */
+/**
+ * The explanation of why a run of the puzzle *Break Paxos* chose only one value, despite the
+ * player's faults.
+ */
 export interface Ending {
   readonly text: PhraseOrString;
-  /** The server in both majorities. Null unless a later ballot adopted a value that was already chosen. */
+  /**
+   * The server that is in both majorities: the one that chose the value, and the one that promised
+   * a later ballot. It is null unless that later ballot adopted a value that was already chosen.
+   */
   readonly sharedServer: Address | null;
 }
 
 type FinishedRun = Pick<Branch, 'snapshot' | 'trace' | 'eventAt'>;
 
-/** A proposer whose own value lost. */
+/** The proposer whose own value was not chosen, and that value. */
 interface Loser {
   readonly server: Address;
   readonly value: string;
 }
 
-/** Null if the run has not got as far as choosing one of two proposed values. */
+/**
+ * Explains why a run of the puzzle *Break Paxos* chose only one of its two proposed values. Returns
+ * null if the run has not got far enough to tell.
+ */
 export function describeEnding(run: FinishedRun): Ending | null {
   const { snapshot, trace } = run;
   const { chosen, asked, learned } = getSlotFacts(snapshot.facts, 0);
@@ -69,7 +81,10 @@ function findLoser({ trace, eventAt }: FinishedRun, choice: ChosenValue): Loser 
     : undefined;
 }
 
-/** The majority that a proposer heard from, if its accepts left after the value was chosen. */
+/**
+ * Returns the servers that promised a later ballot, and one of them that had also voted for the
+ * chosen value. Returns null unless that ballot's accepts were sent after the value was chosen.
+ */
 function findOverlap({ messages }: RunTrace, choice: ChosenValue, { ballot }: Vote) {
   const isOfBallot = (kind: string) => (one: TracedMessage) =>
     one.message.kind === kind && isSameBallot(describeMessage(one.message).ballot, ballot);

@@ -9,34 +9,56 @@ import type { Session } from '#engine/session/session';
 import { getGridColumns, type PageLayout } from '../layout.ts';
 import { describeEnding, type Ending } from './describeEnding.ts';
 
-/** The puzzle that is being played, and how the current run stands in it. */
+/** The puzzle that is being played, and how well the current run meets its goals. */
 export interface OpenPuzzle {
-  /** A user's own file is not in the series, so it has no id, lesson or prepared run. */
+  /**
+   * The puzzle's id in the built-in series. A puzzle from a user's own file has no `id`, no
+   * `lesson` and no prepared `faults`.
+   */
   readonly id: string | null;
   readonly lesson: Puzzle['lesson'] | null;
   readonly faults: Puzzle['faults'];
   readonly scenario: Scenario;
   readonly challenge: Challenge;
   readonly faultCount: number;
-  /** As they stand where the run rests, wherever the cursor is. */
+  /**
+   * The items of the puzzle's checklist, each with whether it is met. They are evaluated where the
+   * run becomes idle, wherever the cursor is.
+   */
   readonly items: readonly CheckedItem[];
   readonly isSolved: boolean;
-  /** The series knows that it has no solution. A user's file without a par may well have one. */
+  /**
+   * Whether this is a built-in puzzle that is known to have no solution. It is never true for a
+   * user's file, which may have a solution even if it states no par.
+   */
   readonly isImpossible: boolean;
-  /** Why this run has not solved the impossible puzzle. */
+  /**
+   * In the puzzle that has no solution, the explanation of why this run did not solve it. Otherwise
+   * null.
+   */
   readonly ending: Ending | null;
 }
 
-/** The puzzle is read on every change of the session's state, and a trace stands for one branch. */
+/**
+ * Caches the evaluation of the puzzle for each trace, which identifies one state of a branch. The
+ * cache is needed because the puzzle is read on every change of the session's state.
+ */
 const KNOWN = new WeakMap<RunTrace, OpenPuzzle | null>();
 
-/** Null for any other run, and for a puzzle that Details or a forbidden action has made an ordinary one. */
+/**
+ * Returns the puzzle that is being played, or null if the open run is not a puzzle. It is also null
+ * while *Details* is open or after an action that the puzzle forbids, because the run then counts
+ * as an ordinary one.
+ */
 export const getOpenPuzzle = (
   session: Pick<Session, 'store' | 'record'>,
   layout: PageLayout,
 ): OpenPuzzle | null => (showsPuzzles(layout) ? judgeOpenRun(session) : null);
 
-/** How the open run stands as a puzzle, even while Details hides that. */
+/**
+ * Evaluates the open run as a puzzle, even on a screen that does not show it as one, such as
+ * *Details*. Returns null if it is not a puzzle or contains a forbidden action.
+ */
 export function judgeOpenRun({
   store,
   record,

@@ -9,24 +9,37 @@ import { isRevealed, NO_HELP, type PuzzleHelp } from './puzzleHelp.ts';
 import { markSolved } from './solvedPuzzles.ts';
 
 export interface PuzzleState {
-  /** Null in an ordinary run. */
+  /** The puzzle that is being played, or null if the open run is an ordinary one. */
   readonly puzzle: OpenPuzzle | null;
-  /** While the picture replays a move: the puzzle before that move, whose verdict still stands. */
+  /**
+   * While the diagram is still animating the player's latest move, this is the puzzle as it was
+   * before that move, whose verdict is still shown. Otherwise it is null.
+   */
   readonly beforeReplay: OpenPuzzle | null;
   readonly help: PuzzleHelp;
 }
 
-/** The open puzzle, and the rules by which the player's actions change it and earn its tick. */
+/**
+ * The state of the open puzzle, and the player's actions on it. It also decides when the puzzle is
+ * marked as solved.
+ */
 export interface PuzzleGame {
   readonly store: StoreApi<PuzzleState>;
-  /** The session's actions, which go straight to their result for as long as a puzzle is played. */
+  /**
+   * The session's user actions, wrapped so that in a puzzle each one jumps straight to its result.
+   */
   readonly actions: UserActions;
-  /** Gives the latest move its verdict and its tick now, since the page may not live to see its replay end. */
+  /**
+   * Shows the verdict on the latest move and records a solution immediately, without waiting for
+   * the move's animation. This is needed because the page may close before the animation ends.
+   */
   endReplay(): void;
   tryAgain(): void;
   showHint(): void;
   giveUp(): void;
-  /** Plays a solution or, in the impossible puzzle, the run that shows why there is none. */
+  /**
+   * Plays a prepared solution. In the puzzle that has no solution, it plays the run that shows why.
+   */
   showPreparedRun(): void;
 }
 
@@ -39,11 +52,20 @@ export function createPuzzleGame(session: Session, layout: LayoutStore): PuzzleG
     beforeReplay: null,
     help: NO_HELP,
   }));
-  /** A visit to a puzzle's lesson replaces the run, and the player returns to the same hints. */
+  /**
+   * The hints and tries of each puzzle. They are kept here because visiting the puzzle's lesson
+   * replaces the run, and the player should return to the same hints.
+   */
   const helps = new WeakMap<Scenario, PuzzleHelp>();
-  /** A move publishes several states on its way to the result, and none of them is worth judging. */
+  /**
+   * Whether a move is being applied. A move publishes several intermediate states, and the puzzle
+   * is not evaluated for those.
+   */
   let isMoving = false;
-  /** What the latest move earns once the picture has shown it. */
+  /**
+   * Records the result of the latest move, such as marking the puzzle as solved. It is called once
+   * the diagram has finished animating that move.
+   */
   let afterReplay: (() => void) | null = null;
 
   function endReplay(): void {
@@ -66,7 +88,11 @@ export function createPuzzleGame(session: Session, layout: LayoutStore): PuzzleG
     refresh();
   });
 
-  /** @param judge called with the puzzle before and after the change; returns what that earns */
+  /**
+   * Applies a change to the player's faults, and then evaluates the puzzle once.
+   * @param judge called with the puzzle before and after the change. It returns a function that
+   *   records the result, which runs when the animation has ended.
+   */
   function changeFaults(
     change: () => void,
     judge?: (before: OpenPuzzle, after: OpenPuzzle) => () => void,
@@ -93,8 +119,9 @@ export function createPuzzleGame(session: Session, layout: LayoutStore): PuzzleG
   }
 
   /**
-   * A solution is the player's own only if they made its first fault. The faults of a link have no
-   * known author, and a change to a solved run builds on that solution.
+   * Evaluates a move by the player, and returns a function that records the try and any solution. A
+   * solution counts only if the player made its first fault. Faults from a link have no known
+   * author, and a change to a solved run only builds on that solution.
    */
   function judgeOwnMove(before: OpenPuzzle, after: OpenPuzzle): () => void {
     if (before.isSolved) branches.setBegunBy('solution');

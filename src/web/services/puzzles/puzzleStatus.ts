@@ -2,29 +2,41 @@ import { PUZZLES } from '#engine/scenario/course/puzzles';
 import type { OpenPuzzle } from './openPuzzle.ts';
 import { isRevealed, type PuzzleHelp } from './puzzleHelp.ts';
 
-/** The way forward, which the bar's last button takes. */
+/**
+ * What the last button in the puzzle's bar does: show a hint, show a solution, explain why there is
+ * none, or open the next puzzle.
+ */
 export type PuzzleStep =
   | { readonly kind: 'hint' | 'solution' | 'whyNot' }
   | { readonly kind: 'next'; readonly id: string };
 
 export interface PuzzleStatus {
   readonly verdict: 'untried' | 'notSolved' | 'solved' | 'impossible';
-  /** It is solved, or has admitted that it cannot be. */
+  /** Whether the puzzle is solved, or has been revealed to have no solution. */
   readonly isOver: boolean;
   readonly hint: string | null;
   readonly mayGiveUp: boolean;
-  /** The solution on the screen has earned no tick, because it was shown or came in a link. */
+  /**
+   * Whether the run on screen solves the puzzle without the puzzle being marked as solved, because
+   * the solution was shown to the player or came from a link.
+   */
   readonly lacksTick: boolean;
   readonly step: PuzzleStep | null;
 }
 
 interface Surroundings {
   readonly isTicked: boolean;
-  /** An embed has no list of puzzles, and may not replace its run. */
+  /**
+   * Whether the puzzle is embedded in another page. An embed has no list of puzzles, and must not
+   * open another run.
+   */
   readonly isEmbedded: boolean;
 }
 
-/** Everything that the bar says and offers. */
+/**
+ * Returns what the puzzle's status bar shows: the verdict, the current hint and the available
+ * buttons.
+ */
 export function getPuzzleStatus(
   puzzle: OpenPuzzle,
   help: PuzzleHelp,

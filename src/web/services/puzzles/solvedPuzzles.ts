@@ -12,7 +12,10 @@ export function markSolved(id: string): void {
   if (!solved.includes(id)) save([...solved, id]);
 }
 
-/** Once all are solved, the series begins again. */
+/**
+ * Returns the first built-in puzzle that the user has not solved. Once all are solved, it returns
+ * the first puzzle again.
+ */
 export const findFirstUnsolvedPuzzle = (solved = parseSolvedIds(storedSolvedIds.read())): Puzzle =>
   PUZZLES.find(({ id }) => !solved.includes(id)) ?? (PUZZLES[0] as Puzzle);
 

@@ -8,8 +8,9 @@ import { encodeEdits, loadStoredEdits } from './storedEdits.ts';
 export type ClientsSession = Session & Partial<Pick<PageSession, 'continueRun'>>;
 
 /**
- * A cluster's clients are fixed when its run begins. So this replays every branch on a cluster with
- * another number of them, as the same saved run and with the same edits.
+ * Changes the number of clients in the open run. The clients are fixed when a run begins, so this
+ * replays every branch on a new cluster. The result continues the same saved run and keeps the
+ * lesson edits.
  * @returns whether the run was replaced
  */
 export async function replayWithClients(

@@ -7,18 +7,25 @@ import { isStoredDraft, type RunSummary } from './savedRun.ts';
 import type { SavingEnvironment } from './savingEnvironment.ts';
 import { listTabStateIds } from './tabState.ts';
 
-/** A run, an attempt or a draft, as a list showed it. */
+/**
+ * Identifies a saved run, exercise attempt or draft, in the revision that a list showed to the
+ * user.
+ */
 type ListedRun = Pick<RunSummary, 'id' | 'revision' | 'kind'>;
 
 /** The ways to delete a saved run. Apart from these, only `eraseEverything` removes one. */
 export interface RunDeletion {
   /**
-   * Deletes runs, attempts or drafts from the device and from this tab. If one is open, an empty run
-   * takes its place. A run that has changed since it was listed stays.
-   * @returns a function that brings them back, or null if nothing was deleted
+   * Deletes saved runs, exercise attempts or drafts from the device and from this tab. If one of
+   * them is open, an empty run replaces it. A run that has changed since it was listed is not
+   * deleted.
+   * @returns a function that restores them, or null if nothing was deleted
    */
   deleteRuns(listed: readonly ListedRun[]): (() => void) | null;
-  /** Opens an empty run, and deletes the open one unless it is a draft or another tab has gone on with it. */
+  /**
+   * Opens an empty run and deletes the run that was open. That run is kept if it is a draft, or if
+   * another tab has changed it.
+   */
   startNewSession(): void;
 }
 
@@ -48,14 +55,18 @@ export function createRunDeletion(options: DeletionOptions): RunDeletion {
     saver.publish();
   }
 
-  /** The open run may have gone on behind the list, as it does under Keep sending. */
+  /**
+   * Whether a listed run still exists and has not been changed by another tab, so that it may be
+   * deleted. A newer revision from this tab is fine, because the open run can keep running behind
+   * the list, as with *Keep sending*.
+   */
   function isUpToDate({ id, revision, kind }: ListedRun): boolean {
     const [stored, open] = [storage.get(id), tracker.getOpen()];
     if (!stored || stored.revision === revision) return stored !== undefined;
     return id === open.id && stored.revision === open.revision && stored.kind === kind;
   }
 
-  /** Returns a function that brings the runs back. */
+  /** Deletes the saved runs with these ids, and returns a function that restores them. */
   function remove(ids: readonly string[]): () => void {
     const [gone, open] = [new Set(ids), tracker.getOpen()];
     const isOpen = gone.has(open.id) || gone.has(drafts.store.getState().openId ?? '');
@@ -70,7 +81,8 @@ export function createRunDeletion(options: DeletionOptions): RunDeletion {
     return () => {
       for (const run of deleted) {
         tracker.deletedIds.delete(run.id);
-        // Another tab may have stored a version that the device had refused.
+        // If the id is in use again, as when another tab has saved its own unsaved copy, restore
+        // the run under a new id.
         const id = storage.has(run.id) ? environment.newId() : run.id;
         if (!storage.put(id, run)) storage.putInTab(id, run, true);
       }

@@ -14,11 +14,14 @@ import { loadStoredEdits } from './storedEdits.ts';
 import type { RunToOpen } from './tabState.ts';
 
 interface RunSources extends Pick<PageOptions, 'loadScenario'> {
-  /** True until the page has opened its first run. */
+  /** Returns true until the page has opened its first run. */
   isBlank(): boolean;
 }
 
-/** Opens a run, an attempt or a draft with its branches, edits and history. Resolves to what went wrong, or null. */
+/**
+ * Opens a saved run, exercise attempt or draft, with its branches, edits and undo history. Resolves
+ * to the problem if that fails, or to null.
+ */
 export async function openSavedRun(
   page: PageStores,
   sources: RunSources,
@@ -58,7 +61,8 @@ async function replaySavedRun(
       });
   const open = session.store.getState();
   const chosen = stored.requestOptions ?? open.requestOptions;
-  // The chosen clients and servers belong to the run, but Play after sending is the user's habit.
+  // The chosen clients and servers belong to the run, but *Play after sending* is a user
+  // preference.
   const { autoplay } = sources.isBlank() ? chosen : open.requestOptions;
   const openRunPath: Session['openRunPath'] = (scenario, scenarioId, ...rest) =>
     enter(() => {
@@ -78,7 +82,7 @@ async function replaySavedRun(
   run.isPartial = false;
   if (stored.speed) session.playback.setSpeed(stored.speed);
   if (stored.begunBy) session.branches.setBegunBy(stored.begunBy);
-  // Before release 3.0.0, only the scenario told an attempt from a run.
+  // Before release 3.0.0, only the scenario distinguished an exercise attempt from an ordinary run.
   const isAttempt = stored.begunBy === 'student' && isExercise(session.store.getState().scenario);
   if (isAttempt && run.kind === 'run' && !presents) run.kind = 'attempt';
   if (stored.edits) loadStoredEdits(session, stored.edits);
@@ -96,7 +100,10 @@ async function replaySavedRun(
   return null;
 }
 
-/** The whole run is replayed, since a draft's next file has only what is on its branch. */
+/**
+ * Opens a draft from the text of its lesson file. The whole run is replayed, not just up to the
+ * cursor, because the next version of the file will contain only what is on the branch.
+ */
 async function openLessonFile(
   openRunPath: Session['openRunPath'],
   { text = '', events, openAt = 0 }: RunToOpen,

@@ -17,10 +17,14 @@ const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 const runsSchema = v.array(
   v.object({ deviations: v.array(v.unknown()), events: count, cursor: count }),
 );
-/** A bare list is from a release that stored a run only before an action in the past. */
+/**
+ * The two formats in which releases up to 1.4.0 stored an undo history. A bare list is from a
+ * release that stored the run only before an action in the past, and not before every action.
+ */
 const storedSchema = v.union([runsSchema, v.object({ beforeEachAction: runsSchema })]);
 
 /**
+ * Converts an undo history that was stored by release 1.4.0 or earlier to the current format.
  * @param latest the run that the history was saved with
  * @throws if the text is damaged
  */
@@ -51,9 +55,10 @@ const readRuns = (stored: v.InferOutput<typeof runsSchema>): readonly BranchBefo
   }));
 
 /**
- * The runs that a history with gaps lacks between two of its entries. One action in the past
- * changed `before`, and made some of its later actions again. Each action after those was made at
- * the end of the run, so cutting `after` there takes it back.
+ * Reconstructs the undo steps that are missing between two entries of an old undo history, which
+ * stored only actions in the past. One such action turned `before` into the second run, and
+ * replayed some of the later actions. Every action after those was made at the end of the run, so
+ * truncating the second run just before it undoes it.
  */
 function listSkippedRuns(before: RunPath, { deviations }: RunPath): readonly BranchBefore[] {
   const fork = deviations.findIndex((one, i) => !isJsonEqual(one, before.deviations[i]));
@@ -72,6 +77,9 @@ function listSkippedRuns(before: RunPath, { deviations }: RunPath): readonly Bra
   }));
 }
 
-/** A message has another id in each run. */
+/**
+ * Whether two actions from different branches are the same. Actions on a message are compared only
+ * by type, because a message has a different id on each branch.
+ */
 const isSameAction = ({ happening: a }: Deviation, { happening: b }: Deviation): boolean =>
   'wire' in a ? a.type === b.type : isJsonEqual(a, b);
