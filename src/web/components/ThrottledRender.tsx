@@ -2,11 +2,14 @@ import { createContext, type ReactNode, useContext, useEffect, useState } from '
 import type { RenderPace } from '#engine/session/playback/renderScheduler';
 import { ThrottledSessionContext, useSessionPart } from '../hooks/useSession.ts';
 
-/** False inside a part of the page that is scrolled out of view. */
+/**
+ * Whether this part of the page is visible. It is false inside a part that is scrolled out of view.
+ */
 export const InViewContext = createContext(true);
 
 /**
- * Wraps a part of the page that takes turns rendering with the other parts during fast playback.
+ * Limits how often its children re-render during fast playback. The parts of the page that are
+ * wrapped in it take turns to render.
  */
 export function ThrottledRender({
   pace,

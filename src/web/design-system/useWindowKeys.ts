@@ -2,7 +2,9 @@ import { useEffectEvent, useLayoutEffect } from 'react';
 
 interface WindowKeyOptions {
   readonly type?: 'keydown' | 'keyup';
-  /** Handles a key before the focused element does. */
+  /**
+   * Whether to listen in the capture phase, so that the handler runs before the focused element's.
+   */
   readonly capture?: boolean;
   /** A selector for elements that handle their own keys, such as dialogs and text fields. */
   readonly ignoreIn?: string;
@@ -24,10 +26,13 @@ export function useWindowKeys(
   }, [type, capture]);
 }
 
-/** The key code of a key that an input method has handled. */
+/** The `keyCode` that browsers report for a key handled by an input method editor (IME). */
 const INPUT_METHOD_KEY_CODE = 229;
 
-/** Whether the key belongs to an input method. Safari ends the composition before it reports the Enter that did so. */
+/**
+ * Whether the key event is part of composing text with an input method editor (IME). It also checks
+ * the key code, because Safari ends the composition before it reports the Enter key that ended it.
+ */
 export const isComposing = (event: KeyboardEvent): boolean =>
   event.isComposing || event.keyCode === INPUT_METHOD_KEY_CODE;
 

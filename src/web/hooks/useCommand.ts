@@ -11,8 +11,8 @@ import type { PageSession } from '../services/pageSession.ts';
 import { usePageSession, useSession } from './useSession.ts';
 
 /**
- * The context in which a command runs. Its panel is the one that has focus, or Cluster if none
- * does.
+ * Returns the context in which a page command runs. Its `panel` is the panel that has the focus, or
+ * the *Cluster* panel if none has.
  */
 export function getCommandContext({ layout }: PageSession): PageCommandContext {
   const name = document.activeElement?.closest<HTMLElement>('[data-region]')?.dataset.region;
@@ -33,7 +33,10 @@ export function useCommandTitle(command: Pick<Command<never>, 'hint' | 'keys' | 
   return formatCommandTooltip(command, stepping, preferences);
 }
 
-/** Binds a page command to a button. Pass `panel` if the button is inside one. */
+/**
+ * Returns the label, tooltip, enabled state and click handler for a button that runs a page
+ * command. Pass `panel` if the button is inside a panel.
+ */
 export function useCommand(id: PageCommandId, panel?: PanelName) {
   const session = usePageSession();
   const command = getPageCommand(id);

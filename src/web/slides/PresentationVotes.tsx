@@ -8,10 +8,16 @@ import { useSession } from '../hooks/useSession.ts';
 import { useTransitionFrame } from '../hooks/useTransition.ts';
 import type { SlideDisplay } from './useSlideDisplay.ts';
 
-/** There is room for them from the start, so that no cell moves when a ballot begins. */
+/**
+ * The number of ballot rows in a slide's votes diagram. Their space is reserved from the start, so
+ * that no cell moves when a ballot begins.
+ */
 const ROWS = 5;
 
-/** The votes in the slide's slot. A cell changes when the message that changes it arrives. */
+/**
+ * The votes diagram for the slot that the slide is about. During a transition, each cell changes
+ * when the message that affects it arrives.
+ */
 export function PresentationVotes({ options, seq }: SlideDisplay): ReactNode {
   const scenario = useSession((state) => state.scenario);
   const words = useSession(({ preferences }) => preferences.words);

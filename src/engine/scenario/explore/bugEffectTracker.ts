@@ -8,13 +8,17 @@ import { type ClusterReaction, createNodeSimulator, type NodeSimulator } from '.
  * protocol.
  */
 export interface BugEffectTracker extends NodeSimulator {
-  /** True if bugs are enabled and every reaction so far matched the correct protocol. */
+  /**
+   * Whether bugs are enabled, but every step so far has had the same result as in the correct
+   * protocol.
+   */
   readonly bugsHadNoEffect: boolean;
 }
 
 /**
- * Runs both versions until they first differ. Both start from `present`, which includes any earlier
- * effects of the bugs.
+ * Creates a simulator that runs each step both with and without the enabled bugs, until the two
+ * results first differ. Both versions start from `present`, which includes any earlier effects of
+ * the bugs.
  */
 export function createBugEffectTracker(
   kernel: ClusterKernel,

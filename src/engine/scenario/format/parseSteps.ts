@@ -12,7 +12,10 @@ import type { ClusterSettings, ScriptVerb, Step } from './types.ts';
 import type { UnrolledStep } from './unroll.ts';
 import type { ValueResolver } from './valueResolver.ts';
 
-/** Validates the expanded script and converts each step to its tagged form. */
+/**
+ * Validates the steps of a script whose `repeat` steps have been expanded, and converts each to a
+ * `{ verb, arg }` object.
+ */
 export function parseSteps(
   steps: readonly UnrolledStep[],
   cluster: ClusterSettings,
@@ -30,7 +33,10 @@ export function parseSteps(
   });
 }
 
-/** A script may name a bug by any alias, but runs use its id. */
+/**
+ * Replaces the bug aliases in a `broken` step with bug ids. A script may name a bug by any alias,
+ * but runs use its id.
+ */
 function withBugIds(step: Step, { protocol }: ClusterSettings): Step {
   return step.verb === 'broken' ? { ...step, arg: resolveBugIds(protocol, step.arg) } : step;
 }

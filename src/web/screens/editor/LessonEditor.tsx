@@ -4,7 +4,10 @@ import { usePageSession } from '../../hooks/useSession.ts';
 
 const loadEditor = () => import('./EditorLayout.tsx');
 
-/** Downloads the editor when it is first opened. If that fails, the previous view returns. */
+/**
+ * The lesson editor, whose code is downloaded when it is first opened. If the download fails, the
+ * app returns to the previous view.
+ */
 export function LessonEditor({ menu }: { readonly menu: ReactNode }): ReactNode {
   const code = useDownload(loadEditor, usePageSession().undoViewChange);
   return code && <code.EditorLayout menu={menu} />;

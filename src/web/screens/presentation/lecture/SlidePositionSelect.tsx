@@ -3,12 +3,15 @@ import type { ReactElement } from 'react';
 interface SlidePositionSelectProps {
   readonly label: string;
   readonly length: number;
-  /** The index of the slide that follows; null for the end. */
+  /**
+   * The selected position, as the index of the slide that follows it. Null means the end of the
+   * playlist.
+   */
   readonly before: number | null;
   onChange(before: number | null): void;
 }
 
-/** Chooses a place between the slides of a playlist. */
+/** A `<select>` for a position in a playlist, such as "Before slide 3" or "At the end". */
 export function SlidePositionSelect(props: SlidePositionSelectProps): ReactElement {
   const { label, length, before, onChange } = props;
   return (

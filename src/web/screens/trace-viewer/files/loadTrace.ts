@@ -27,13 +27,16 @@ export type LoadContext = Pick<PageSession, 'checker' | 'notices'> & JobOptions;
 export interface LoadFailure {
   readonly type: 'failure';
   readonly problem: Problem;
-  /** Set if the file is not a trace. */
+  /** What kind of file it turned out to be, if it is not a trace. */
   readonly fileKind?: FileKind | null;
 }
 
 type CheckResult = OpenedTrace | UnrecognizedLog | LoadFailure;
 
-/** Reads the files of a trace. A client history is checked at once. */
+/**
+ * Reads the text of imported log files. If the file turns out to be a history of client calls, it
+ * is checked at once, and that result is returned instead.
+ */
 export async function readFiles(
   context: LoadContext,
   blobs: readonly LogBlob[],
@@ -54,8 +57,9 @@ export async function readFiles(
 let lastId = 0;
 
 /**
- * Checks newly opened files. The patterns of a link apply only to a log that nothing else can read.
- * Slow patterns are reported and not tried on other files again.
+ * Checks newly opened log files. Parsing patterns that came from a link are used only if nothing
+ * else can read the log. A pattern that is too slow is reported, and is not tried again on later
+ * files.
  */
 export async function checkNewFiles(
   context: LoadContext,
@@ -93,7 +97,11 @@ export async function checkNewFiles(
     : result;
 }
 
-/** @throws SlowPatternError */
+/**
+ * Runs the checker on the given log files. Returns the checked trace, a log that needs parsing
+ * patterns, or a failure.
+ * @throws SlowPatternError if one of the patterns takes too long
+ */
 export async function checkInput(
   context: LoadContext,
   { id, files, patterns, acceptors, corrections }: TraceInput,

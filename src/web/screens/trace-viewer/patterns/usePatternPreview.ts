@@ -5,12 +5,18 @@ import { useSessionPart } from '../../../hooks/useSession.ts';
 const TYPING_PAUSE_MS = 150;
 
 interface PreviewState {
-  /** The latest preview; null before the first and after an error. */
+  /**
+   * What the patterns matched in the latest preview. It is null before the first preview and after
+   * an error.
+   */
   readonly preview: PatternPreview | null;
   readonly error: string | null;
 }
 
-/** Applies the patterns in the worker, which is stopped if one of them is slow. */
+/**
+ * Returns a preview of what the patterns match in the given log lines. The patterns run in a
+ * worker, which is stopped if one of them is too slow.
+ */
 export function usePatternPreview(lines: readonly string[], patterns: string): PreviewState {
   const checker = useSessionPart('checker');
   const [state, setState] = useState<PreviewState>({ preview: null, error: null });

@@ -13,12 +13,15 @@ import { findPosition, type Obstacles, type PlacedLabel } from '../labels/placem
 import type { Extent } from '../phases/extents.ts';
 import type { PlacedBand } from './placeBands.ts';
 
-/** The gap between a label that has been moved and the edge of its round, in em. */
+/**
+ * The gap, in em, between the edge of a round's background and a label that has been moved inside
+ * it.
+ */
 const MARGIN = 0.15;
 
 /**
- * The horizontal extent of the rounds in which a label's arrow, note or timer lies. A slow message
- * may span several rounds.
+ * Returns the horizontal range of the rounds that a label's arrow, note or timer belongs to. A slow
+ * message may span several rounds.
  */
 function findOwnRounds(
   { arrow, wait, note, step }: LabelRequest,
@@ -26,7 +29,8 @@ function findOwnRounds(
 ): Extent {
   const firstStep = (arrow?.sent ?? wait?.from ?? note?.at)?.step ?? step;
   const lastStep = (arrow?.end ?? wait?.to ?? note?.at)?.step ?? step;
-  // Only the edges between two rounds count. The picture's own are kept by every label.
+  // Only the edges between two rounds count. Every label already stays within the diagram's outer
+  // edges.
   const first = rounds.findLast(({ band }, i) => i > 0 && band.firstStep <= firstStep);
   const last = rounds.find((_, i) => lastStep < (rounds[i + 1]?.band.firstStep ?? -Infinity));
   return {
@@ -37,11 +41,18 @@ function findOwnRounds(
 
 const isWithin = ({ x, width }: Box, { x1, x2 }: Extent): boolean => x >= x1 && x + width <= x2;
 
-/** Whether a slide needs this label even where its round is too narrow for it. */
+/**
+ * Whether a label is so important to a slide that it stays even if it does not fit within its own
+ * round.
+ */
 const isNeeded = ({ importance, arrow }: LabelRequest): boolean =>
   importance === 'evidence' || importance === 'essential' || arrow?.focus === 'pointed';
 
-/** Moves each label that leaves its round to its best place inside, or leaves it out if there is none. */
+/**
+ * Keeps each label of a slide's timeline within the background of its own round. A label that
+ * sticks out moves to the best position inside. If there is none, the label is omitted, unless the
+ * slide needs it.
+ */
 export function keepInRounds(
   rounds: readonly PlacedBand[],
   lanes: LaneLayout,
