@@ -37,7 +37,9 @@ interface InvalidLine {
   readonly message: string;
 }
 
-/** One line of output: a run's verdict, or why the input is invalid. */
+/**
+ * One result line of the `check` command: a run's verdict, or the reason why the input is invalid.
+ */
 export type CheckLine = RunLine | InvalidLine;
 
 const invalidLine = (file: string, message: string): InvalidLine => {

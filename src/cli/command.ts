@@ -114,7 +114,10 @@ function checkFiles<Line extends { readonly verdict: string }>(
   return highest;
 }
 
-/** Returns the arguments, "help", or an error message. */
+/**
+ * Parses a command's arguments. Returns the parsed arguments, the string "help" if help was
+ * requested, or an error message.
+ */
 function readArguments({ flags, textOperand }: CommandHelp, args: string[]): Arguments | string {
   const options = Object.entries(flags).map(
     ([flag, kind]) => [flag, { type: 'isSwitch' in kind ? 'boolean' : 'string' }] as const,

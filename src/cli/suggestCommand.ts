@@ -9,5 +9,8 @@ const SUGGESTIONS: Readonly<Record<FileKind, string>> = {
   'tlc-text': 'this is TLC\'s output: use "paxoscope check" on the file from "-dumpTrace json"',
 };
 
-/** The error for a file that was given to the wrong command. */
+/**
+ * Returns the error message for a file that was given to the wrong command. The message names the
+ * command that handles this kind of file.
+ */
 export const suggestCommand = (kind: FileKind): string => SUGGESTIONS[kind];

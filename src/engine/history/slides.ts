@@ -131,7 +131,10 @@ export function createSlideTracker(slides: readonly Pick<Slide, 'step'>[]) {
   return {
     /** The event index at which each slide begins, for the slides that have been reached. */
     eventIndexes: eventIndexes as readonly number[],
-    /** Records that the script has passed step `passed` at this event. */
+    /**
+     * Records that the script has passed its step `passed` at this event, so that all slides up to
+     * that step have been reached.
+     */
     append(eventIndex: number, passed: number | null): void {
       while ((slides[eventIndexes.length]?.step ?? Number.POSITIVE_INFINITY) <= (passed ?? -1))
         eventIndexes.push(eventIndex);

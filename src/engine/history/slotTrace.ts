@@ -35,7 +35,10 @@ interface BaseEvent {
   readonly after: ClusterStanding;
 }
 
-/** A proposer starts on a slot with its own value, or a leader sends its first accept for one. */
+/**
+ * The event in which a proposer starts on a slot with its own value, or a leader sends its first
+ * accept for a slot.
+ */
 export interface ProposalEvent extends BaseEvent {
   readonly kind: 'proposal';
   readonly server: Address;

@@ -235,7 +235,10 @@ export function findStrandedClient({ world }: Snapshot, client: Address): Obstac
   };
 }
 
-/** A clause such as "S3 is down"; null if all servers are up. */
+/**
+ * Returns a clause about the crashed and suspended servers, such as "S3 is down", or null if all
+ * servers are up.
+ */
 export function describeDownServers(world: ClusterWorld): string | null {
   const describe = (status: ServerStatus, word: string): readonly string[] => {
     const servers = world.nodes.filter((node) => node.status === status).map(getAddress);

@@ -166,8 +166,8 @@ export interface ScenarioActions {
   openFiles(files: readonly File[]): Promise<void>;
   follow(link: UrlOptions): Promise<void>;
   /**
-   * Reruns the scenario under another protocol. If its script supports only one, opens the other
-   * protocol's first lesson.
+   * Reruns the open scenario under another protocol. If its script cannot run under that protocol,
+   * this opens the protocol's first lesson instead.
    */
   switchProtocol(protocol: ProtocolName, preemption?: PreemptionPolicy): Promise<void>;
 }

@@ -13,28 +13,40 @@ import type { PracticeLink } from './url/practiceLink.ts';
 import type { ReferencePosition } from './url/referenceLink.ts';
 import { selectionTargetSchema } from './url/sessionLink.ts';
 
-/** Moving between the screens. None of these loses the user's run. */
+/** The actions that navigate between the app's screens. None of them loses the user's run. */
 export interface ScreenActions {
-  /** Opens a place, and adds a history entry. */
+  /**
+   * Opens a place (a screen together with its content), and adds an entry to the browser's history.
+   */
   goTo(place: Place): Promise<void>;
   readonly wayBack: StoreApi<WayBack>;
   showHome(part: HomePart): void;
   showCheck(): void;
-  /** Without a link, shows the problem that was open last. */
+  /**
+   * Shows the *Practice* screen with the problem that `link` names, or else with the problem that
+   * was open last.
+   */
   showPractice(link?: PracticeLink): void;
   /** Shows *The algorithm on one page*, and closes the open dialog. */
   showReference(position: ReferencePosition): void;
-  /** Returns to the user's run, or starts one. */
+  /** Shows the sandbox with the user's own run, or with a new run if they have none. */
   showSandbox(): Promise<void>;
-  /** Opens the editor on the user's run, or on a new one. */
+  /** Opens the lesson editor on the user's own run, or on a new run if they have none. */
   showEditor(): Promise<void>;
-  /** Returns to the user's run. If they have none, continues this one, such as Home's. */
+  /**
+   * Shows the sandbox with the user's own run. If they have none, it opens the given run there
+   * instead, such as the one that Home was playing.
+   */
   continueInSandbox(scenario: Scenario, path: RunPath): Promise<void>;
-  /** Opens one of the recent runs or attempts. */
+  /** Opens the saved run or exercise attempt with this id. */
   showRun(id: string): Promise<void>;
-  /** The id of the stored attempt to offer in the open exercise: the latest, but one with moves before any without. Undefined once the student has made a move. */
+  /**
+   * Returns the id of a saved attempt that the student can continue in the open exercise. It
+   * prefers the latest attempt that has moves, and then the latest without any. Returns undefined
+   * once the student has made a move.
+   */
   findAttempt(): string | undefined;
-  /** Goes on with that attempt, in the open lesson. */
+  /** Continues the saved exercise attempt with this id, within the lesson that is open. */
   continueAttempt(id: string): Promise<void>;
 }
 
@@ -55,7 +67,7 @@ export function createScreenActions({
   openSandbox,
 }: ScreenOptions): ScreenActions {
   const { session, layout, imported, tracker } = page;
-  /** Whether Details was open when the user last left the sandbox. */
+  /** The form of the sandbox that the user last saw, which is `bench` if *Details* was open. */
   let sandboxView: PageView = 'sandbox';
   layout.subscribe((_, { view }) => {
     if (view === 'sandbox' || view === 'bench') sandboxView = view;
@@ -69,7 +81,7 @@ export function createScreenActions({
     else if (tracker.isSandboxRun()) {
       if (!isInSandbox) await goTo({ kind: 'screen', view: sandboxView });
     } else {
-      // A new visit goes on with the latest run of an earlier one.
+      // On a new visit to the site, continue the latest run from an earlier visit.
       if (tracker.listReplaced().length === 0)
         tracker.setReplaced(tracker.findSaved(listLatestRuns()));
       if (await runSwitch.restore(isInSandbox ? view : sandboxView)) return;

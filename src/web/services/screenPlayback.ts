@@ -8,13 +8,16 @@ import { isSandboxView, type LayoutStore, type PageView } from './layout.ts';
 const POLICIES: Readonly<Partial<Record<PageView, PlaybackPolicy>>> = {
   sandbox: { afterAction: 'plays', playDrives: 'clock', pacesStops: true },
   bench: { afterAction: 'plays', playDrives: 'clock', pacesStops: true },
-  // A lecturer explains an action before showing what comes of it.
+  // A presenter explains an action before showing its result.
   stage: { afterAction: 'waits', playDrives: 'next', pacesStops: true },
-  // An author's caption belongs to one event.
+  // An author writes a caption for one particular event, so playback must not move on by itself.
   write: { afterAction: 'waits', playDrives: 'clock', pacesStops: false },
 };
 
-/** Gives the player the policy of the screen that is shown. */
+/**
+ * Keeps the playback policy in step with the screen that is shown. The policy decides, for example,
+ * whether a run plays on after the user acts.
+ */
 export function followScreenPolicy({ store, playback }: Session, layout: LayoutStore): void {
   function enter(view: PageView): void {
     const presentsOwnRun = view === 'stage' && isOwnRun(store.getState().scenario);
@@ -29,14 +32,17 @@ export function followScreenPolicy({ store, playback }: Session, layout: LayoutS
 }
 
 /**
- * In the sandbox, a lesson becomes an ordinary run once the user has acted on it. It is a lesson
- * again when that is undone, or when it is presented.
+ * Makes a lesson behave as an ordinary run, which steps by events, once the user has acted on it in
+ * the sandbox. It becomes a lesson again when that action is undone, or when it is presented.
  */
 export function continueLessonsInSandbox(
   { store, record, lesson, playback }: Session,
   layout: LayoutStore,
 ): void {
-  /** The lesson that is being continued, and the speed that it had. */
+  /**
+   * The lesson's run that is currently treated as an ordinary run, and the playback speed to
+   * restore afterwards.
+   */
   let continued: { readonly run: Run; readonly speed: number } | null = null;
 
   function update(): void {

@@ -5,15 +5,18 @@ import { createSafeStorage, parseStored, type SafeStorage } from './safeStorage.
 
 export const RUN_PREFIX = 'run.';
 
-/** A storage that ignores the writes of a page from before Erase everything, which is about to leave. */
+/**
+ * Wraps session storage. If *Erase everything* has been used since the page started, writes are
+ * ignored, because the page is about to reload.
+ */
 export function createTabStorage(getStorage: () => Storage): SafeStorage {
   const storage = createSafeStorage(getStorage);
   return { ...storage, write: (key, text) => isPageErased() || storage.write(key, text) };
 }
 
 /**
- * Makes room for a refused text by dropping other runs' undo histories, the oldest first. If the text
- * still does not fit, the histories are put back.
+ * Wraps local storage. If a write is refused, it frees space by dropping the undo histories of
+ * other saved runs, oldest first. If the text still does not fit, those histories are put back.
  */
 export function createDeviceStorage(getStorage: () => Storage): SafeStorage {
   const storage = createSafeStorage(getStorage);
@@ -52,7 +55,10 @@ export function createDeviceStorage(getStorage: () => Storage): SafeStorage {
 export const deviceStorage = createDeviceStorage(() => localStorage);
 export const tabStorage = createTabStorage(() => sessionStorage);
 
-/** The texts that the device has refused, by their keys. They last until the page is closed. */
+/**
+ * The values that local storage has refused, by their keys. They are kept in memory until the page
+ * is closed.
+ */
 export const unsavedTexts = createStore<Readonly<Record<string, string>>>(() => ({}));
 
 function writeText(key: string, text: string): void {
@@ -65,12 +71,18 @@ export function retryUnsavedTexts(): void {
   for (const [key, text] of Object.entries(unsavedTexts.getState())) writeText(key, text);
 }
 
-/** One value on the device, such as the progress. */
+/** One text value in local storage, such as the course progress. */
 export interface StoredText {
-  /** Read afresh each time, because other tabs change it. */
+  /**
+   * Returns the stored text, or an empty string if there is none. It is not cached, because other
+   * tabs can change it.
+   */
   read(): string;
   write(text: string): void;
-  /** Follows this tab and the others. */
+  /**
+   * Calls the listener when this tab or another tab may have changed the value. Returns a function
+   * that unsubscribes.
+   */
   subscribe(listener: () => void): () => void;
 }
 

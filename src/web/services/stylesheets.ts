@@ -1,5 +1,6 @@
-// Vite requests a part's stylesheet only once, even if that fails. A second import of the part then
-// succeeds without its styles (vitejs/vite#3698), so the page keeps track of them itself.
+// Vite requests the stylesheet of a lazily loaded module only once, even if that request fails. A
+// second import of the module then succeeds without its styles (vitejs/vite#3698), so the page
+// tracks failed stylesheets itself.
 
 const failedLinks = new WeakSet<EventTarget>();
 
@@ -7,10 +8,16 @@ const listStylesheets = (): HTMLLinkElement[] => [
   ...document.head.querySelectorAll<HTMLLinkElement>('link[rel="stylesheet"]'),
 ];
 
-/** The addresses of the stylesheets that each import has requested, by the import's source text. */
+/**
+ * The URLs of the stylesheets that each dynamic import has requested, keyed by the source text of
+ * the function that performs the import.
+ */
 const requestedByImport = new Map<string, readonly string[]>();
 
-/** Chromium gives even a failed link a sheet, whose rules cannot be read. */
+/**
+ * Whether a stylesheet has really loaded. Checking `sheet` is not enough, because Chromium gives
+ * even a failed link a sheet, whose rules cannot be read.
+ */
 function hasRules({ sheet }: HTMLLinkElement): boolean {
   try {
     return Boolean(sheet?.cssRules.length);
@@ -19,7 +26,11 @@ function hasRules({ sheet }: HTMLLinkElement): boolean {
   }
 }
 
-/** Must be called before any part is downloaded. Rejects if the page's own stylesheet fails twice. */
+/**
+ * Starts tracking stylesheets that fail to load, and retries the page's own stylesheets if they
+ * have failed. It must be called before any code is loaded lazily. The promise rejects if a retry
+ * fails too.
+ */
 export async function watchStylesheets(): Promise<void> {
   const noteFailure = ({ target }: Event): void => void (target && failedLinks.add(target));
   document.head.addEventListener('error', noteFailure, { capture: true });
@@ -31,8 +42,9 @@ export async function watchStylesheets(): Promise<void> {
 }
 
 /**
- * Runs a dynamic import, and requests all failed stylesheets again, since parts may share them.
- * Only one that this import has requested makes it fail.
+ * Runs a dynamic import and waits for its stylesheets. Every stylesheet that failed earlier is
+ * requested again, because modules may share them. The promise rejects only if a stylesheet of this
+ * import fails.
  */
 export async function importWithStylesheets<Module>(load: () => Promise<Module>): Promise<Module> {
   const earlier = listStylesheets();
@@ -54,7 +66,10 @@ export async function importWithStylesheets<Module>(load: () => Promise<Module>)
   return module;
 }
 
-/** The new link takes the old one's place, and so keeps the order of the styles. */
+/**
+ * Requests a stylesheet again by replacing its `<link>` with a copy, and returns the copy.
+ * Replacing it in place keeps the order of the styles.
+ */
 function retry(link: HTMLLinkElement): HTMLLinkElement {
   const copy = link.cloneNode() as HTMLLinkElement;
   link.replaceWith(copy);

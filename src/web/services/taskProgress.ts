@@ -1,7 +1,7 @@
-/** How far a long task has got, such as checking a log or saving slides. */
+/** The progress of a long task, such as checking a log or saving slides. */
 export interface TaskProgress {
   readonly label: string;
-  /** From 0 to 1; null if unknown. */
+  /** The completed fraction of the task, from 0 to 1, or null if it is unknown. */
   readonly fraction: number | null;
   cancel(): void;
 }

@@ -6,7 +6,10 @@ import { type ClientsSession, replayWithClients } from './saving/changeClients.t
 import type { RunSwitch } from './saving/switchRun.ts';
 import type { PageStores } from './url/place.ts';
 
-/** The page's Undo and Redo. They follow the open run's history, and then bring back the run that it replaced. */
+/**
+ * Creates the page's Undo and Redo actions. Undo first steps through the open run's undo history,
+ * and then brings back the run that was open before it.
+ */
 export function createPageUndo(
   { layout, tracker, drafts }: PageStores,
   session: ClientsSession,
@@ -30,7 +33,10 @@ export function createPageUndo(
     if (now.canUndo !== before.canUndo || now.canRedo !== before.canRedo) layout.setState(now);
   }
 
-  /** Adds Redo of a change of run, in front of what Redo already brings back in this run. */
+  /**
+   * After Undo has returned to an earlier run, adds a redo step that reopens the run that was left.
+   * It goes on top of this run's existing redo steps.
+   */
   function offerRedo(reopen: () => void): void {
     const { steps } = getHistory();
     steps.redo = [
@@ -40,7 +46,10 @@ export function createPageUndo(
     publish();
   }
 
-  /** Undoes or redoes the addition of a client, which must be the latest step in that direction. */
+  /**
+   * Undoes or redoes the addition of a client, by replaying the run with the other number of
+   * clients. `step` must be the top of the undo or redo stack.
+   */
   async function turnClient(
     direction: Direction,
     step: CopiedAction & { clerks: number },
@@ -61,7 +70,7 @@ export function createPageUndo(
 
   async function restoreRun(): Promise<void> {
     const left = tracker.getOpen();
-    // A draft that has moved to a new run goes back, but not to a run that is a draft itself.
+    // A draft with only a title moves back with the user, unless the earlier run is a draft itself.
     const moves = drafts.isOnlyHeading() && !drafts.find(tracker.listReplaced().at(-1)?.id ?? '');
     const switchRun = (change: (view: PageView) => unknown): unknown =>
       moves

@@ -22,21 +22,30 @@ export interface WorkerLike {
 
 export type StartTimer = (ms: number, callback: () => void) => { cancel(): void };
 
-/** A worker reports several times a second, so one that is silent this long is considered dead. */
+/**
+ * How long the model checker's worker may stay silent before it is considered dead, in
+ * milliseconds. A running worker reports several times a second.
+ */
 const SILENCE_MS = 3_000;
-/** A search normally reacts to a stop within a tenth of this. */
+/**
+ * How long the model checker's worker has to respond to a request to stop, in milliseconds. It
+ * normally responds within a tenth of this time.
+ */
 const STOP_MS = 1_000;
 
 /**
- * The worker is created on first use and replaced after a failure, so a crash loses only the
- * search.
+ * Creates an `Explorer` that runs the model checker in a web worker. The worker is created on first
+ * use and replaced after a failure, so a crash loses only the current search.
  */
 export function createWorkerExplorer(
   makeWorker: () => WorkerLike,
   startTimer: StartTimer,
 ): Explorer {
   let worker: WorkerLike | null = null;
-  /** Until then the worker is loading, which may take any time. */
+  /**
+   * Whether the worker has finished loading. Loading can take any amount of time, so the watchdog
+   * does not run until then.
+   */
   let isReady = false;
   let searches = 0;
   let listener: SearchListener | null = null;
@@ -53,7 +62,10 @@ export function createWorkerExplorer(
     end()?.failed(reason);
   }
 
-  /** Stops waiting and returns the pending listener. */
+  /**
+   * Ends the current search: it cancels the watchdog timer, and clears and returns the search's
+   * listener.
+   */
   function end(): SearchListener | null {
     const waiting = listener;
     watchdog?.cancel();

@@ -19,7 +19,10 @@ export interface TypedFields {
   readonly value: string | null;
 }
 
-/** The server and the arguments with which the form's buttons would call the library. */
+/**
+ * The server and the arguments with which the buttons of the Paxos library form would call Start,
+ * Status or Done.
+ */
 export interface CallArguments {
   readonly server: Address;
   readonly seq: string;

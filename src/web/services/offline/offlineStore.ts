@@ -3,7 +3,10 @@ import { createStore } from 'zustand/vanilla';
 interface OfflineState {
   /** Whether the service worker has stored every file. */
   readonly isAvailableOffline: boolean;
-  /** Switches this tab to a newer build; null if there is none. */
+  /**
+   * A function that switches this tab to a newer build of the app, or null if there is no newer
+   * build.
+   */
   readonly applyUpdate: (() => void) | null;
 }
 

@@ -28,14 +28,20 @@ import { contentSchema, type DraftFile, type SavedContent, type StoredDraft } fr
 import type { SavingEnvironment } from './savingEnvironment.ts';
 import type { TabState } from './tabState.ts';
 
-/** Stands for the id of a run or history entry that was stored without one. */
+/**
+ * The placeholder id for a run or browser history entry that an earlier release stored without an
+ * id.
+ */
 export const UNKNOWN_RUN_ID = 'unknown';
 
 const SANDBOX = 'session.sandbox';
 const SUFFIXES = ['', '.position', '.picture', '.id', '.earlier'];
 const STORAGES = [tabStorage, deviceStorage];
 
-/** The drafts that a run's edits went to in 2.0.0, one for each branch that was written on. `editedAt` is null if it was never stored. */
+/**
+ * The lesson drafts that a run of release 2.0.0 refers to. That release saved a run's edits as a
+ * separate draft for each edited branch. `editedAt` is null if the draft was never stored.
+ */
 const editedDraftsSchema = v.object({
   edits: v.object({
     speed: v.number(),
@@ -61,7 +67,11 @@ function parsePosition(text = ''): RunPosition | null {
   return { slide: Number(slide), caption: isKnown ? caption : 'event', ...(resume && { resume }) };
 }
 
-/** A run of 1.4.0 or before. Tabs could go on with one id in different ways, and each way gets its own. */
+/**
+ * Converts a run that release 1.4.0 or earlier stored as the text of a link to a saved run in the
+ * current format. Several tabs could continue one id in different ways, so a version that differs
+ * from the one already stored gets an id of its own.
+ */
 function readRun(run: string, saved: RunStorage, storages?: SafeStorage[]) {
   const decoded = decodeRunLink(run, selectionTargetSchema);
   const { source, path = { deviations: [], length: 0 } } = decoded.ok ? decoded.link : {};
@@ -98,25 +108,37 @@ function readRun(run: string, saved: RunStorage, storages?: SafeStorage[]) {
   };
 }
 
-/** Those releases did not store which draft was open, so it is the one with the same file. */
+/**
+ * Returns the stored draft whose file is the same as this lesson's. Earlier releases did not store
+ * which draft was open, so it has to be found by its content.
+ */
 const findDraft = (saved: RunStorage, lesson: DraftFile | null): StoredDraft | undefined =>
   saved.listDrafts().find(({ title, text }) => {
     const decoded = title === lesson?.title ? decodeScenario(text) : null;
     return decoded?.ok && encodeScenario(decoded.scenario) === lesson?.text;
   });
 
-/** Whether a run of 2.0.0 has edits, and none of their drafts has changed or gone since. */
+/**
+ * Whether a run that release 2.0.0 stored has lesson edits, and none of the drafts that hold those
+ * edits has been changed or deleted since.
+ */
 const hasValidEdits = (saved: RunStorage, run: unknown): run is EditedRun =>
   v.is(editedDraftsSchema, run) &&
   run.edits.drafts.every(({ id, editedAt }) => (saved.get(id)?.editedAt ?? null) === editedAt);
 
-/** Of the stored drafts of such a run, the one that was edited last. */
+/**
+ * Returns the most recently edited draft of a run that release 2.0.0 stored. Returns undefined if
+ * the run has no edits, or if they are out of date.
+ */
 const findEditedDraft = (saved: RunStorage, run: unknown): StoredDraft | undefined =>
   hasValidEdits(saved, run)
     ? saved.listDrafts().find(({ id }) => run.edits.drafts.some((draft) => draft.id === id))
     : undefined;
 
-/** The session of 2.0.0 or before, in today's form. */
+/**
+ * Converts the session that release 2.0.0 or earlier stored for a tab to the current `TabState`
+ * format.
+ */
 export function readReleasedTabState(
   text: string,
   saved: RunStorage,
@@ -140,14 +162,22 @@ export function readReleasedTabState(
   };
 }
 
-/** Gives each piece of work one home. What the device refuses stays where it was, for the next visit. */
+/**
+ * Migrates the runs and lessons that earlier releases stored, so that each has exactly one record
+ * in the current format. Anything that local storage refuses stays in its old place, to be tried
+ * again on the next visit.
+ */
 export function moveReleasedRuns(environment: SavingEnvironment): void {
   for (const storage of STORAGES) rescueLesson(storage, environment);
   for (const storage of STORAGES.toReversed()) moveSandboxRun(storage, environment);
   joinEditsWithDrafts(environment.storage);
 }
 
-/** Such a session cannot be told from one in which a lesson's file was open, so that becomes a draft too. */
+/**
+ * Saves a lesson as a draft if an old release kept it only in the stored session. That session
+ * looks the same whether the user edited the lesson or only opened its file, so both cases become a
+ * draft.
+ */
 function rescueLesson(
   storage: SafeStorage,
   { storage: saved, newId, now }: SavingEnvironment,
@@ -174,7 +204,11 @@ function moveSandboxRun(storage: SafeStorage, { storage: saved, now }: SavingEnv
   else saved.putInTab(id, moved, true);
 }
 
-/** A run without an action has its edits only in a session. Edits whose draft has changed or gone are void. */
+/**
+ * Merges each run of release 2.0.0 with the draft that held its lesson edits, so that they become
+ * one record. Stored sessions are searched too, because a run without an action had its edits only
+ * there. Edits whose draft has since been changed or deleted are discarded.
+ */
 function joinEditsWithDrafts(saved: RunStorage): void {
   const runKeys = deviceStorage.keys().filter((key) => key.startsWith(RUN_PREFIX));
   const runs = runKeys.flatMap((key) => {
@@ -206,7 +240,10 @@ function joinEditsWithDrafts(saved: RunStorage): void {
   }
 }
 
-/** Makes a draft of this tab's playlist, unless it is a lesson, ready-made or a draft already. */
+/**
+ * Saves the playlist that an earlier release kept only in this tab as a draft. Nothing is done if
+ * it is a lesson, a bundled playlist or already a draft.
+ */
 export function rescuePlaylist(
   playlists: PlaylistStorage,
   { storage, newId, now }: SavingEnvironment,

@@ -19,43 +19,82 @@ import { encodeBranches } from './storedBranches.ts';
 import { encodeEdits } from './storedEdits.ts';
 import type { TabState } from './tabState.ts';
 
-/** How many of the latest actions, and of the latest edits, Undo takes back after a reload. */
+/**
+ * How many of the latest actions, and how many of the latest edits, are saved so that they can be
+ * undone after a reload.
+ */
 const MAX_STORED_STEPS = 20;
 
 export const FORKED_DRAFT =
   'This draft was changed or deleted in another tab. Your version is now a separate draft.';
 
 export interface SavingState {
-  /** What the device has refused. */
+  /**
+   * The runs that local storage has refused, for example because it is full. They last only as long
+   * as this tab.
+   */
   readonly unsaved: readonly SavedRun[];
-  /** Why the open run, or one that it has replaced, cannot be written as a record. */
+  /**
+   * Why the open run, or a run that it replaced, cannot be encoded for saving. It is null if there
+   * is no such failure.
+   */
   readonly failure: LinkError | null;
-  /** The latest version of the open lesson cannot be written as a file. */
+  /** Whether the latest version of the open lesson draft cannot be written as a scenario file. */
   readonly isRefused: boolean;
-  /** How long the open run will last, going by the latest save. Null before the first. */
+  /**
+   * How long the open run will be kept, according to the result of the latest save. It is null
+   * before the first save.
+   */
   readonly lifetime: Lifetime | null;
-  /** Set while the device no longer has the version that this tab shows. */
+  /**
+   * Set while the version of the run that this tab shows is no longer in local storage, because
+   * another tab has changed or deleted it.
+   */
   readonly conflict: Conflict | null;
 }
 
-/** Whether closing the tab would lose a run, progress or a score. */
+/**
+ * Whether closing the tab would lose a run, course progress or a score.
+ * @param texts the other values that local storage has refused, by key
+ */
 export const hasUnsavedWork = ({ unsaved, failure }: SavingState, texts: object): boolean =>
   unsaved.length > 0 || failure !== null || Object.keys(texts).length > 0;
 
-/** Writes the open run under its id if it is the user's work, and writes the tab's state, which a reload shows. */
+/**
+ * Saves the open run. It writes a record under the run's id if the user has acted in it or edited
+ * it. It also writes the tab's state, which says what a reload shows.
+ */
 export interface RunSaver {
   readonly store: StoreApi<SavingState>;
-  /** False during long-running work, which is saved once it has finished. */
+  /**
+   * Saves the open run and the tab's state. While a long-running task such as a replay is in
+   * progress, it saves nothing and returns false, so that the caller can try again later.
+   */
   save(): boolean;
-  /** Calls back when `save` will be quick: at once, or when a draft has been recorded in slices. */
+  /**
+   * Calls `onReady` when `save` will be quick. That is immediately, unless a lesson draft is open,
+   * whose file is first regenerated in the background.
+   */
   prepare(onReady: () => void): void;
-  /** Makes the run that the page has opened this tab's own. Nothing that the device already has is written. */
+  /**
+   * Stores the run that the page has just opened as this tab's own copy. Nothing that is already in
+   * local storage is written again.
+   */
   saveInTab(): void;
-  /** Stores only the run. One that is kept for Undo stays in the tab even without an action. */
+  /**
+   * Saves only the open run, and not the tab's state.
+   * @param isKept whether Undo will lead back to this run. It is then kept in the tab's storage
+   *   even if the user has not acted in it.
+   */
   saveRun(isKept?: boolean): void;
-  /** Writes again what the device has refused, since it may have room now. */
+  /**
+   * Tries again to write everything that local storage has refused, because there may be space now.
+   */
   retryUnsaved(): void;
-  /** Must be called when another run has been stored or deleted. */
+  /**
+   * Updates `store` with the current saving status. It must be called after any other run has been
+   * stored or deleted.
+   */
   publish(): void;
 }
 
@@ -63,7 +102,11 @@ interface RunSaverOptions {
   readonly page: Omit<PageStores, 'drafts'>;
   readonly environment: SavingEnvironment;
   readonly tabState: TabStateStorage;
-  /** @param isWhole the link contains the scenario, even if that is a bundled one */
+  /**
+   * Encodes the open run as a link.
+   * @param isWhole whether the link must contain the whole scenario, even if it is a bundled one
+   *   that an id could name
+   */
   encodeLink(isWhole: boolean): EncodedLink;
 }
 
@@ -80,7 +123,10 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
     conflict: null,
   }));
   const recorder = createDraftRecorder(page, environment);
-  /** A run that could not be encoded is not tried again until it gets shorter. */
+  /**
+   * The latest failure to encode the run as a link. Encoding is not tried again until the run gets
+   * shorter.
+   */
   let failed: (Pick<SessionState, 'scenario' | 'length'> & { readonly link: LinkError }) | null =
     null;
 
@@ -99,7 +145,7 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
     return { position: getRunPosition(state), drawing, speed, requestOptions };
   }
 
-  /** Undefined if the run cannot be encoded. */
+  /** Returns the content to store for the open run, or undefined if the run cannot be encoded. */
   function getContent(run: TrackedRun): SavedContent | undefined {
     const link = encodeLink();
     run.failure = !link.ok && isWork(run) ? link : undefined;
@@ -107,7 +153,7 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
     const { scenario, preferences } = store.getState();
     const { path } = record.getCurrentRun();
     const branches = session.branches.copy(MAX_STORED_STEPS);
-    // A slide returns without the what-ifs that were taken back.
+    // A lesson's slide is restored without the branches of changes that the user has undone.
     const keepsBranches =
       isWork(run) || tracker.isSandboxRun() || isOwnRun(scenario) || isExercise(scenario);
     const name = nameScenario(scenario);
@@ -133,21 +179,31 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
     };
   }
 
-  /** An attempt is judged at the cursor, so its stored verdict stands while the user looks back. */
+  /**
+   * Whether the student's attempt at an exercise is solved. An attempt is judged at the cursor, so
+   * while the user is viewing an earlier event, this returns the stored verdict instead.
+   */
   function isAttemptSolved({ id }: TrackedRun): boolean | undefined {
     const attempt = session.exercise.getAttempt();
     const { eventIndex, length } = store.getState();
     return attempt && eventIndex === length ? isSolved(attempt) : storage.getOwn(id)?.isSolved;
   }
 
-  /** Whether the run gets a record. One that has a record keeps it, whatever Undo takes back. */
+  /**
+   * Whether a run is saved as a record of its own, which is so for a draft, and for an exercise
+   * attempt or sandbox run in which the user has acted. A run that already has a record keeps it,
+   * whatever Undo takes back.
+   */
   function isWork({ kind, revision, change }: TrackedRun): boolean {
     if (kind === 'draft' || revision !== null) return true;
     const hasActed = store.getState().undoable > 0 || change === 'acted';
     return hasActed && !tracker.isBlank() && (kind === 'attempt' || tracker.isSandboxRun());
   }
 
-  /** Stores the user's change as the next version. After a conflict, that is a separate run. */
+  /**
+   * Stores the user's change as the run's next version. If another tab has changed or deleted the
+   * run, it is stored as a separate run with a new id.
+   */
   function writeVersion(run: TrackedRun, content: SavedContent): Lifetime {
     const { id } = run;
     const lifetime = storage.save(run, content);
@@ -156,7 +212,11 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
     return lifetime;
   }
 
-  /** Stores where the user is looking. The device gets that only while it has this tab's version. */
+  /**
+   * Stores a change that affects only how the run is viewed, such as the cursor, without creating a
+   * new version. It always updates this tab's copy, but updates local storage only if that still
+   * has this tab's version.
+   */
   function writeView(run: TrackedRun, content: SavedContent, isUsersMove: boolean): void {
     const { id, revision } = run;
     const copy = {
@@ -168,7 +228,10 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
     storage.putInTab(id, copy);
   }
 
-  /** Writes the record of a run that is the user's work. A draft's record also has its file. */
+  /**
+   * Writes the record of a run that the user has acted in or edited, and returns how long it will
+   * be kept. A draft's record also includes its lesson file.
+   */
   function writeRecord(
     run: TrackedRun,
     content: SavedContent | undefined,
@@ -179,14 +242,18 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
       ? { kind: run.kind, editedAt: environment.now(), ...content, ...file }
       : content;
     if (!whole) return 'page';
-    // Keep sending goes on by itself, so it does not bring back a run that has been deleted.
+    // *Keep sending* adds requests without the user, so it must not recreate a run that has been
+    // deleted.
     const isChanged = run.change === 'acted' || (run.change === 'sent' && storage.has(run.id));
     if (isChanged || run.revision === null) return writeVersion(run, whole);
     writeView(run, whole, isUsersMove);
     return 'device';
   }
 
-  /** What another tab has done to the open run, or to the lesson or playlist that is presented. */
+  /**
+   * Returns whether another tab has changed or deleted the open run, or the lesson or playlist
+   * draft that is being presented. Returns null if it has not.
+   */
   function findConflict(): Conflict | null {
     const [run, playlist] = [tracker.getOpen(), order.getState()];
     if (playlist?.draftId) {
@@ -204,11 +271,18 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
     return { id: run.id, content, presents };
   }
 
-  /** A part of a run must not replace the whole, and what the user has deleted here stays deleted. */
+  /**
+   * Whether the run may be written to storage. A run that is only partly replayed must not
+   * overwrite its complete record, and a run that the user has deleted in this tab must stay
+   * deleted.
+   */
   const mayWrite = (run: TrackedRun): boolean =>
     !session.isPartlyLoaded() && !run.isPartial && !tracker.deletedIds.has(run.id);
 
-  /** @param isUsersMove false for a run that has only been opened */
+  /**
+   * Saves the open run and the tab's state.
+   * @param isUsersMove false if the run has only just been opened, and the user has changed nothing
+   */
   function saveWithTabState(isUsersMove: boolean): void {
     const run = tracker.getOpen();
     if (!mayWrite(run)) return;
@@ -260,7 +334,7 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
   }
 
   environment.onStorageChange(() => {
-    // Undo skips the runs that another tab has deleted, and this tab's copies of them go.
+    // Undo skips the runs that another tab has deleted, and this tab's copies of them are removed.
     tracker.setReplaced(tracker.getOpen().replaces);
     publish();
   });

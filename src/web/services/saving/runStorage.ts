@@ -13,42 +13,74 @@ import {
 
 const DRAFT_PREFIX = 'draft.';
 
-/** A run in the version that a tab last read or wrote. Any other version on the device is another tab's. */
+/**
+ * Identifies the version of a saved run that this tab last read or wrote. If local storage has a
+ * different revision, another tab has changed the run.
+ */
 export interface Version {
   id: string;
-  /** Null until it is stored. */
+  /**
+   * A token that changes with each saved version of the run. It is null until the run is first
+   * stored.
+   */
   revision: string | null;
 }
 
-/** A run is kept on the device, only until its tab is closed, or not even across a reload. */
+/**
+ * How long a saved run will be kept: permanently in local storage (`device`), until its tab is
+ * closed (`tab`), or only until the page is reloaded (`page`).
+ */
 export type Lifetime = 'device' | 'tab' | 'page';
 
-/** What another tab has done to the stored run, of which this tab has its own version. */
+/** What another tab has done to a saved run while this tab has its own version of that run. */
 export type Conflict = 'changed' | 'deleted';
 
-/** The saved runs, attempts and drafts of all tabs, and this tab's own copies. */
+/**
+ * Stores the saved runs, exercise attempts and drafts. The "device" is local storage, which all
+ * tabs share, and this tab also keeps its own copies in session storage.
+ */
 export interface RunStorage {
   has(id: string): boolean;
-  /** The version that the lists show: the device's, unless the device has refused a later one. */
+  /**
+   * Returns the version of a saved run that the lists show. That is the one in local storage,
+   * unless local storage has refused a later version from this tab.
+   */
   get(id: string): SavedRun | undefined;
-  /** This tab's copy, or else the device's version. */
+  /** Returns this tab's own copy of a saved run, or else the version in local storage. */
   getOwn(id: string): SavedRun | undefined;
   findConflict(version: Version): Conflict | null;
-  /** The runs and attempts, most recently changed first. */
+  /**
+   * Returns the saved runs and exercise attempts, without the drafts, most recently changed first.
+   */
   listRuns(): readonly RunSummary[];
   listDrafts(): readonly StoredDraft[];
-  /** What the device has refused. */
+  /** Returns the runs that local storage has refused, which exist only in this tab. */
   listUnsaved(): readonly SavedRun[];
-  /** Stores the next version, and moves `version` on to it. After a conflict, that gets a new id. */
+  /**
+   * Stores the next version of a run, and updates `version` in place to refer to it. If another tab
+   * has changed or deleted the run, it is stored under a new id.
+   */
   save(version: Version, content: SavedContent): Lifetime;
-  /** Writes it on the device as it is, in place of any copy. Returns false if that is refused. */
+  /**
+   * Writes a run to local storage exactly as given, and removes this tab's copy of it. Returns
+   * false if local storage refuses the write.
+   */
   put(id: string, content: SavedContent): boolean;
-  /** Writes this tab's copy, and returns false if that will not outlast a reload. */
+  /**
+   * Writes this tab's copy of a run. Returns false if session storage refuses it, so that the copy
+   * will not survive a reload.
+   */
   putInTab(id: string, content: SavedContent, isUnsaved?: boolean): boolean;
-  /** Gives this tab a copy of that version, unless it has one or the device has another. */
+  /**
+   * Copies this version of a run from local storage to this tab. It does nothing if the tab already
+   * has that version, or if local storage has a different one.
+   */
   copyToTab(version: Version): void;
   remove(id: string): void;
-  /** Removes this tab's other copies, except those that the device has refused. */
+  /**
+   * Removes this tab's copies of all runs except those in `ids` and those that local storage has
+   * refused.
+   */
   keepCopies(ids: readonly (string | undefined)[]): void;
   /** Calls back when this tab has stored or removed a draft. */
   onDraftChange(listener: () => void): void;
@@ -56,11 +88,14 @@ export interface RunStorage {
 
 const listKeys = (id: string): readonly string[] => [DRAFT_PREFIX + id, RUN_PREFIX + id];
 
-/** The id of the run or draft that a key holds. Null for any other key. */
+/** Returns the id of the run or draft that a storage key holds, or null for any other key. */
 export const findRunId = (key: string): string | null =>
   /^(?:run|draft)\.(.+)/.exec(key)?.[1] ?? null;
 
-/** A draft of an earlier release has no revision, and its time of change serves as one. */
+/**
+ * Returns the revision of a saved run. A draft from an earlier release has none, so the time of its
+ * last edit serves as its revision.
+ */
 const getRevision = ({ revision, editedAt }: Pick<SavedContent, 'revision' | 'editedAt'>) =>
   revision === undefined ? String(editedAt) : revision;
 
@@ -72,7 +107,11 @@ function read(storage: SafeStorage, id: string): SavedRun | undefined {
   return success ? { ...output, id, revision: getRevision(output), isSaved: true } : undefined;
 }
 
-/** Moves it between the keys of drafts and of runs, if it has become the other. */
+/**
+ * Writes a run or draft to a storage, or removes it if `content` is null. Runs and drafts have
+ * different keys, so it also removes the old key if one has become the other. Returns false if the
+ * write is refused.
+ */
 function write(storage: SafeStorage, id: string, content: SavedContent | null): boolean {
   const key = content && (content.text === undefined ? RUN_PREFIX : DRAFT_PREFIX) + id;
   const json = JSON.stringify({ ...content, id: undefined, isSaved: undefined });
@@ -82,8 +121,10 @@ function write(storage: SafeStorage, id: string, content: SavedContent | null): 
 }
 
 /**
- * Gives each run its own key on the device. The tab has its own copy of the open run and of those that
- * Undo leads to, so that nothing another tab does changes them. It also holds what the device has refused.
+ * Creates the storage for saved runs, in which each run has its own key in local storage
+ * (`device`). Session storage (`tab`) has this tab's own copies of the open run and of the runs
+ * that Undo leads to, so that no other tab can change them. It also holds the runs that local
+ * storage has refused.
  */
 export function createRunStorage(
   device: SafeStorage,
@@ -108,7 +149,10 @@ export function createRunStorage(
       .flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []))
       .filter((id) => !isUnsaved(id));
 
-  /** Checks only what a list shows, since there may be thousands. */
+  /**
+   * Reads the summary of a saved run for a list, or returns nothing if it is invalid. Only the
+   * summary's fields are validated, because there may be thousands of runs.
+   */
   function summarize(id: string): readonly RunSummary[] {
     const run = parseStored(device.read(RUN_PREFIX + id));
     return v.is(summarySchema, run)
@@ -122,7 +166,10 @@ export function createRunStorage(
     return revision === null || isUnsaved(id) ? null : 'deleted';
   }
 
-  /** Makes a change to what the lists show, and tells the listeners if it concerns a draft. */
+  /**
+   * Runs a write that changes the lists of saved runs, and then notifies the listeners if it
+   * concerns a draft.
+   */
   function change<T>(id: string, content: SavedContent | null, write: () => T): T {
     const isOfDraft =
       (content?.text ?? copies.get(id)?.text ?? device.read(DRAFT_PREFIX + id)) !== null;

@@ -8,60 +8,106 @@ import type { Version } from './runStorage.ts';
 import type { DraftFile, RunKind } from './savedRun.ts';
 import type { SavingEnvironment } from './savingEnvironment.ts';
 
-/** How many replaced runs Undo can bring back. */
+/** How many earlier runs Undo can return to, after other runs have been opened in their place. */
 const MAX_REPLACED = 10;
 
-/** What the page knows of a run beside its events. Each run gets one when it is opened, and is stored under its id. */
+/**
+ * The page's bookkeeping for one run: its storage id, its unsaved changes and the runs that it
+ * replaced. Each run gets one when it is opened.
+ */
 export interface TrackedRun extends Version {
   kind: RunKind;
-  /** What is not stored yet: something that the user did, or requests of Keep sending. */
+  /**
+   * What has changed since the run was last stored: nothing (`none`), only requests from *Keep
+   * sending* (`sent`), or something that the user did (`acted`).
+   */
   change: 'none' | 'sent' | 'acted';
-  /** What Undo brings back when the run's history is used up, oldest first. */
+  /**
+   * The runs that were open before this one, oldest first. Undo returns to them once this run's own
+   * undo history is empty.
+   */
   replaces: readonly TrackedRun[];
 
-  /** The draft's file, and what `getLessonInputs` was when it was recorded. */
+  /**
+   * If the run is a lesson draft, this is its generated file, with the values of `getLessonInputs`
+   * from which the file was generated.
+   */
   file?: { readonly inputs: readonly unknown[]; readonly content: DraftFile };
-  /** The run was made from this draft for the presentation, and has no record of its own. */
+  /**
+   * Set if this run plays a draft's file in the presentation, and identifies that draft. Such a run
+   * has no saved record of its own.
+   */
   presents?: Version | undefined;
-  /** It is the sandbox's run, although another screen is shown. */
+  /** Whether this run counts as the user's sandbox run, even while another screen is shown. */
   isAdopted?: boolean;
-  /** Not all that is stored has been replayed, so it must not be saved in that one's place. */
+  /**
+   * Whether only part of the stored run has been replayed. Such a run must not be saved over the
+   * stored one.
+   */
   isPartial?: boolean;
-  /** Why the run cannot be written as a record. */
+  /** Why the run cannot be encoded for saving, if it cannot. */
   failure?: LinkError | undefined;
-  /** Once it has been replaced, this spares its replay. */
+  /**
+   * Reopens the run from memory after another run has replaced it, so that it need not be replayed.
+   */
   reopen?: (() => void) | undefined;
 }
 
-/** Follows the open run, and those that it has replaced. */
+/**
+ * Keeps track of the open run's storage id and status, and of the earlier runs that Undo can return
+ * to.
+ */
 export interface RunTracker {
   getOpen(): TrackedRun;
   create(known?: Partial<TrackedRun>): TrackedRun;
-  /** Tracks the runs with these ids, as far as this tab or the device has them. */
+  /**
+   * Creates a `TrackedRun` for each of these ids that is stored in this tab or in local storage.
+   */
   findSaved(ids: readonly string[]): readonly TrackedRun[];
-  /** Runs a change that replaces the run. The new one continues this tracked run, which may be the open one. */
+  /**
+   * Calls `change`, which opens another run, and makes `run` the bookkeeping of that new run. `run`
+   * may be the one that is already open.
+   */
   enter<T>(run: TrackedRun, change: () => T): T;
-  /** The run in this version, if it is in memory. */
+  /**
+   * Returns the tracked run with this id and revision if it is open or can be reopened from memory.
+   */
   findKept(version: Version): TrackedRun | undefined;
-  /** Gives a replaced run a new id and no record. Its copy stays in the tab, so Undo still leads to it. */
+  /**
+   * Detaches a replaced run from its saved record by giving it a new id. Its copy stays in this
+   * tab, so Undo still leads to it.
+   */
   detach(run: TrackedRun): void;
   isDraft(): boolean;
 
-  /** The Sandbox tab leads to the open run, even if another screen is shown. */
+  /**
+   * Whether the open run is the user's sandbox run, which the header's *Sandbox* tab leads to. That
+   * can be so even while another screen is shown.
+   */
   isSandboxRun(): boolean;
-  /** The open run has no action on any branch. */
+  /** Whether the open run has no user action on any branch. */
   isBlank(): boolean;
-  /** Counts the open run as the sandbox's, although the user has not left the sandbox with it. */
+  /**
+   * Makes the open run count as the user's sandbox run. That normally happens when the user leaves
+   * the sandbox while the run is open.
+   */
   adopt(): void;
-  /** Without those that have been deleted. */
+  /** Returns the earlier runs that Undo can return to, leaving out those that have been deleted. */
   listReplaced(): readonly TrackedRun[];
   setReplaced(runs: readonly TrackedRun[]): void;
   isDeleted(run: Version): boolean;
-  /** What the user has deleted in this page, stored or not. */
+  /**
+   * The ids of the runs that the user has deleted in this page, whether or not they had been
+   * stored.
+   */
   readonly deletedIds: Set<string>;
 }
 
-/** @param saveLeft stores the open run, which is about to be replaced; `isKept` if Undo will lead to it */
+/**
+ * Creates the tracker of the open run and of the runs that it replaced.
+ * @param saveLeft called to store the open run just before another one replaces it. `isKept` is
+ *   true if Undo will be able to return to it.
+ */
 export function createRunTracker(
   { session, layout, order }: Pick<PageStores, 'session' | 'layout' | 'order'>,
   { storage, newId }: SavingEnvironment,
@@ -76,7 +122,10 @@ export function createRunTracker(
     replaces: [],
     ...known,
   });
-  /** The page's first run only stands in for the one that its address opens. */
+  /**
+   * The placeholder run with which the page starts, until the run that its URL names has been
+   * opened.
+   */
   const standIn = create();
   const deletedIds = new Set<string>();
   let open = standIn;
@@ -95,7 +144,10 @@ export function createRunTracker(
     );
   }
 
-  /** A puzzle is not the user's, nor is a lesson that was only looked at in the sandbox. */
+  /**
+   * Whether the open run counts as the user's own. A puzzle does not, and neither does a lesson
+   * that was only viewed in the sandbox.
+   */
   function isUsers(): boolean {
     const { scenario, undoable } = store.getState();
     if (open.presents || (isPuzzle(scenario) && !isDraft())) return false;
@@ -147,7 +199,8 @@ export function createRunTracker(
 
   session.onReplace((scenario) => {
     const left = open;
-    // A presented draft's run begins anew for its solution, or to take back a what-if.
+    // A presented draft's run is restarted to show its solution or to undo a change, and still
+    // presents that draft.
     const presents = scenario === store.getState().scenario ? left.presents : undefined;
     const next = entering ?? create({ presents });
     entering = null;
@@ -166,7 +219,8 @@ export function createRunTracker(
           exercise.ui.setState(ui);
         };
     const replaced = [...left.replaces, ...(isKept ? [left] : [])];
-    // The user has opened the version that another tab went on with, and Undo returns to this tab's.
+    // The user has opened another tab's version of this run. Detach this tab's version, so that
+    // Undo can return to it.
     const { id, revision } = next.presents ?? next;
     for (const run of replaced) if (run.id === id && run.revision !== revision) detach(run);
     left.replaces = [];
@@ -174,7 +228,7 @@ export function createRunTracker(
     setReplaced([...next.replaces, ...replaced]);
   });
   session.onChange(() => {
-    // The user has made a run of their own of the part that was replayed.
+    // The user has acted in a partly replayed run, so it becomes a separate run with a new id.
     if (open.isPartial) Object.assign(open, { id: newId(), revision: null, isPartial: false });
     deletedIds.delete(open.id);
     open.change = 'acted';

@@ -9,8 +9,9 @@ import type { PageSession } from '../pageSession.ts';
 import { createExportFileName, recordSession } from './sessionExport.ts';
 
 /**
- * The file that *Save file* writes: the current branch, at its moment. A lesson, exercise or puzzle
- * in which the user has not acted is saved whole, however far it has been played.
+ * Returns the scenario file that *Save file* writes, which replays the current branch and opens at
+ * the cursor. A lesson, exercise or puzzle in which the user has not acted is saved whole, however
+ * far it has been played.
  */
 export function recordFile(session: PageSession, title = ''): Recording {
   const state = session.store.getState();
@@ -36,8 +37,9 @@ export const downloadRecording = (session: PageSession, title: string): string =
   downloadScenario(recordFile(session, title), describeLeftOut(session));
 
 /**
- * Returns a status message. A part of a run is never saved.
- * @param leftOut the sentences of `describeLeftOut`
+ * Downloads a recorded run as a scenario file, and returns a status message. If only part of the
+ * run could be recorded, nothing is saved.
+ * @param leftOut the notice about omitted slides from `describeLeftOut`, to append to the message
  */
 export function downloadScenario(
   { text, scenario, ending, refused }: Recording,

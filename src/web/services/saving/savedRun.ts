@@ -5,11 +5,17 @@ import { looksLikePlaylist } from '#engine/session/lesson/playlistPlayer';
 import { begunBySchema } from './storedBranches.ts';
 import { stopSchema, storedEditsSchema } from './storedEdits.ts';
 
-/** A value that is ignored if this release does not know it, so that it cannot hide the whole record. */
+/**
+ * Makes a field's schema optional, and treats an invalid value as missing. A value from another
+ * release therefore cannot make the whole record unreadable.
+ */
 const ignorable = <S extends v.GenericSchema>(schema: S) =>
   v.fallback(v.optional(schema), undefined);
 
-/** How a run is shown. A link leaves this out, or has it in its address. */
+/**
+ * The fields of a saved run that say how it is displayed, such as its speed and view. A shared link
+ * either omits them or has them as separate URL options.
+ */
 export const viewEntries = {
   position: ignorable(
     v.nullable(
@@ -23,7 +29,10 @@ export const viewEntries = {
       }),
     ),
   ),
-  /** The picture and the opened round, as options of an address. */
+  /**
+   * The chosen view of the run and the round that is expanded in the timeline, written as URL
+   * options such as `picture=ballots`.
+   */
   drawing: ignorable(v.string()),
   speed: ignorable(v.number()),
   requestOptions: ignorable(
@@ -39,52 +48,87 @@ export const viewEntries = {
 
 const RUN_KINDS = ['run', 'draft', 'attempt'] as const;
 
-/** A run becomes a draft with its first edit, or an attempt with the student's first move. Undo changes neither. */
+/**
+ * The kind of a saved run. A `run` becomes a lesson `draft` with its first edit, or an exercise
+ * `attempt` with the student's first move. Undo does not change the kind back.
+ */
 export type RunKind = (typeof RUN_KINDS)[number];
 
-/** What a list shows. */
+/** The fields of a saved run that a list such as *Recent runs* needs. */
 export const summarySchema = v.object({
-  /** Release 3.0.0 and earlier did not store it. See `getKind`. */
+  /**
+   * Whether this is a run, a draft or an exercise attempt. Release 3.0.0 and earlier did not store
+   * it, so read it with `getKind`.
+   */
   kind: ignorable(v.picklist(RUN_KINDS)),
   title: v.string(),
   events: v.number(),
-  /** Milliseconds since 1970. */
+  /** When the run was last changed, in milliseconds since 1970. */
   editedAt: v.number(),
-  /** Changes with each of the user's changes. Null for a run that has no record. */
+  /**
+   * A token that changes each time the user changes the run. It is null for a run that has no saved
+   * record of its own.
+   */
   revision: v.optional(v.nullable(v.string())),
-  /** For an attempt, the `digestRun` of its exercise. */
+  /** If the run is an attempt at an exercise, this identifies the exercise by its `digestRun`. */
   exercise: v.optional(v.string()),
-  /** Whether the attempt reaches its goal. */
+  /** Whether this attempt at an exercise reaches the exercise's goal. */
   isSolved: ignorable(v.boolean()),
 });
 
 export const contentSchema = v.object({
   ...summarySchema.entries,
   ...viewEntries,
-  /** The text of a link to the current branch. A playlist has none, nor has a lesson of an earlier release. */
+  /**
+   * The run's current branch, encoded as the text of a link. It is missing for a playlist, and for
+   * a lesson draft from an earlier release.
+   */
   run: v.optional(v.string()),
-  /** See `encodeBranches`. */
+  /**
+   * The run's other branches. This field and `history` (the undo history) are written by
+   * `encodeBranches`.
+   */
   branches: v.optional(v.string()),
   history: v.optional(v.string()),
   edits: v.optional(storedEditsSchema),
-  /** The ids of the runs that Undo brings back after the history, oldest first. */
+  /**
+   * The ids of the runs that were open before this one, oldest first. Undo returns to them once
+   * this run's own undo history is empty.
+   */
   replaces: v.optional(v.array(v.string())),
-  /** Only release 3.0.0 and earlier stored it here. Each branch now has its own. */
+  /**
+   * Who made the first move in an exercise. Only release 3.0.0 and earlier stored it here; it is
+   * now stored with each branch.
+   */
   begunBy: begunBySchema,
-  /** Only a draft has this: the file of its lesson or playlist, with the number of its slides. */
+  /**
+   * The text of a draft's lesson or playlist file. Only a draft has this field and `slides`, which
+   * is the number of its slides.
+   */
   text: v.optional(v.string()),
   slides: v.optional(v.number()),
-  /** A sentence on what the author has written and that file cannot hold. */
+  /**
+   * A notice that lists the slides and questions that the author has written but that are missing
+   * from the draft's file.
+   */
   leftOut: ignorable(v.string()),
-  /** In the tab's storage: the device has refused this version. See `createRunStorage`. */
+  /**
+   * Set on a copy in the tab's session storage if local storage has refused this version. See
+   * `createRunStorage`.
+   */
   isUnsaved: v.optional(v.boolean()),
-  /** What the file of a lesson without `run` cannot hold. See `restoreUnfinishedStops`. */
+  /**
+   * The unfinished slides and questions of a lesson draft that has no `run`, which its file cannot
+   * hold. See `restoreUnfinishedStops`.
+   */
   unfinished: v.optional(v.array(stopSchema)),
 });
 
 export type SavedContent = v.InferOutput<typeof contentSchema>;
 
-/** What a draft has beside its run. */
+/**
+ * The generated file of a lesson or playlist draft, which is stored in addition to the draft's run.
+ */
 export interface DraftFile extends Pick<SavedContent, 'title' | 'events' | 'leftOut'> {
   readonly text: string;
   readonly slides: number;
@@ -93,7 +137,7 @@ export interface DraftFile extends Pick<SavedContent, 'title' | 'events' | 'left
 interface Filing {
   readonly id: string;
   readonly revision: string | null;
-  /** False if it is not on the device: it then lasts only as long as this tab. */
+  /** Whether this version is in local storage. If not, it lasts only as long as this tab. */
   readonly isSaved: boolean;
 }
 
@@ -101,7 +145,10 @@ export type RunSummary = v.InferOutput<typeof summarySchema> & Filing;
 export type SavedRun = SavedContent & Filing;
 export type StoredDraft = SavedRun & DraftFile;
 
-/** The stored kind, or for a record of an earlier release the kind that its content implies. */
+/**
+ * Returns whether a saved record is a run, a draft or an exercise attempt. A record from an earlier
+ * release has no `kind`, so it is inferred from the content.
+ */
 export function getKind({ kind, text, edits, exercise }: SavedContent): RunKind {
   if (kind) return kind;
   if (text !== undefined || edits?.steps.length) return 'draft';

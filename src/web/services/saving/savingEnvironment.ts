@@ -32,7 +32,7 @@ export function createBrowserSaving(): SavingEnvironment {
         const id = key?.startsWith(KEY_PREFIX) ? findRunId(key.slice(KEY_PREFIX.length)) : null;
         if (id !== null || key === null) callback();
       });
-      // A page gets no storage events while the browser keeps it for Back.
+      // A page gets no storage events while it is in the browser's back/forward cache.
       addEventListener('pageshow', ({ persisted }) => persisted && callback());
     },
     onClose: (callback) =>

@@ -13,7 +13,10 @@ import type { Session } from '#engine/session/session';
 
 type RecordingMetadata = Omit<RecordingOptions, 'narration' | 'replacesNarration'>;
 
-/** Records the current branch event by event, with its captions and questions. */
+/**
+ * Starts converting the current branch, with its captions and questions, to a scenario. Returns a
+ * generator that does the work one event at a time.
+ */
 export function startSessionRecording(
   { record: { getCurrentRun, getCaptionedBranch } }: Pick<Session, 'record'>,
   draft: LessonDraft | null,
@@ -28,11 +31,17 @@ export function startSessionRecording(
   });
 }
 
-/** Saves the current branch, including user actions, as a standalone scenario. */
+/**
+ * Converts the current branch, including the user's actions, to a standalone scenario that replays
+ * it.
+ */
 export const recordSession = (...of: Parameters<typeof startSessionRecording>): Recording =>
   runGeneratorToEnd(startSessionRecording(...of));
 
-/** "paxoscope-two-proposers-race.json". Keeps the letters and digits of every script, with their accents. */
+/**
+ * Returns a file name for a download, such as "paxoscope-two-proposers-race.json". It keeps the
+ * title's letters and digits in any writing system, with their accents.
+ */
 export function createExportFileName(title: string, extension: string): string {
   const visible = title.replace(/\p{Default_Ignorable_Code_Point}/gu, '');
   const slug = visible
@@ -47,7 +56,7 @@ export function createExportFileName(title: string, extension: string): string {
   return `paxoscope-${name ?? 'run'}${extension}`;
 }
 
-/** The current branch as input for the exports. */
+/** Collects the events and snapshots of the current branch, as the input for the export writers. */
 export function getRecordedRun(session: Session): RecordedRun {
   const { scenario, length } = session.store.getState();
   const steps: RecordedStep[] = [];

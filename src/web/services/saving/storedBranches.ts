@@ -30,14 +30,20 @@ const entriesSchema = v.array(
     forkEventIndex: count,
     by: v.nullable(v.string()),
     begunBy: begunBySchema,
-    /** The entry with whose actions it begins, if that is not the link. */
+    /**
+     * The index of the stored branch whose first `shared` actions this branch begins with. If it is
+     * missing, they come from the run's current branch, which is stored as a link.
+     */
     base: v.optional(count),
     shared: count,
     deviations: v.array(v.unknown()),
     events: count,
   }),
 );
-/** Its entries are indexes into those of the branches, followed by those of the history. */
+/**
+ * A stored tree of branches. Each item of `entries` is an index into one combined list: the entries
+ * stored in `branches`, followed by those stored in `history`.
+ */
 const treeSchema = v.object({ entries: v.array(count), current: count, nextId: count });
 const actionSchema = v.object({
   tree: treeSchema,
@@ -53,13 +59,20 @@ const branchesSchema = v.object({
 });
 const historySchema = v.object({ entries: entriesSchema, runs: v.array(actionSchema) });
 
-/** Both are JSON, which is read only when its run is opened. The branches are compressed, as a link is. */
+/**
+ * A run's branches and its undo history, serialized for storage. Both are JSON strings, which are
+ * parsed only when the run is opened. `branches` is also compressed, like a link.
+ */
 interface StoredBranches {
   readonly branches?: string | undefined;
   readonly history?: string | undefined;
 }
 
-/** @param path the link's */
+/**
+ * Serializes a run's branches and undo history for storage.
+ * @param path the current branch, which is stored separately as a link. Actions that another branch
+ *   shares with it are not written again.
+ */
 export function encodeBranches(
   { tree, actions, undone = [] }: CopiedBranches,
   path: RunPath,
@@ -117,7 +130,11 @@ export function encodeBranches(
   };
 }
 
-/** @throws if the text is damaged */
+/**
+ * Restores the branches and undo history that `encodeBranches` serialized.
+ * @param path the run's current branch, which is stored separately as a link
+ * @throws if the text is damaged
+ */
 export function decodeBranches(
   branches: string,
   history: string | undefined,
@@ -156,7 +173,11 @@ export function decodeBranches(
   };
 }
 
-/** Marks every branch alike, for release 3.0.0 and earlier, which stored who began an attempt once for the whole run. */
+/**
+ * Sets `begunBy` (who made the first move of an exercise) on every branch, including those in the
+ * undo history. It is for runs from release 3.0.0 and earlier, which stored that once for the whole
+ * run.
+ */
 export function markAllBranches(branches: CopiedBranches, begunBy: BegunBy): CopiedBranches {
   const mark = <T extends { readonly tree: BranchTree<RunPath> }>(state: T): T => ({
     ...state,

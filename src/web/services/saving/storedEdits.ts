@@ -8,7 +8,7 @@ import type { Session } from '#engine/session/session';
 
 const position = { eventIndex: v.number(), order: v.number() };
 
-/** A slide or a question, as the editor holds it. */
+/** The schema of a stored slide or question, in the form that the lesson editor uses. */
 export const stopSchema = v.custom<DraftStop>((stop) =>
   v.is(
     v.union([
@@ -26,7 +26,10 @@ const headingEntries = {
   log: v.exactOptional(v.boolean()),
 };
 
-/** An edit that Redo brings back. It is stored with the branches, among the actions that Redo brings back. */
+/**
+ * The schema of a stored redo step for a lesson edit. It is saved with the run's branches, in the
+ * same list as the redo steps for actions.
+ */
 export const undoneEditSchema = v.object({
   kind: v.literal('undoneEdit'),
   lesson: v.nullable(v.object({ ...headingEntries, stops: v.array(copiedStopSchema) })),
@@ -34,7 +37,10 @@ export const undoneEditSchema = v.object({
   description: v.string(),
 });
 
-/** Its stops are indexes into those of all versions. */
+/**
+ * The schema of one stored version of a lesson's edits. Its `stops` (slides and questions) are
+ * indexes into a list that all versions share.
+ */
 const lessonSchema = v.object({ ...headingEntries, stops: v.array(v.number()) });
 
 export const storedEditsSchema = v.object({
@@ -53,8 +59,10 @@ export const storedEditsSchema = v.object({
 export type StoredEdits = v.InferOutput<typeof storedEditsSchema>;
 
 /**
- * Undefined if nothing was written about the run.
- * @param maxSteps how many of the history's latest edits, and of its latest actions, are stored
+ * Serializes the user's lesson edits and their undo steps for storage. Returns undefined if the
+ * user has written nothing for this run.
+ * @param maxSteps the maximum number of undo steps for edits to store. Edits from before this many
+ *   actions are also left out.
  */
 export function encodeEdits(session: Session, maxSteps = Infinity): StoredEdits | undefined {
   const lesson = session.draft.getState();
@@ -83,7 +91,10 @@ export function encodeEdits(session: Session, maxSteps = Infinity): StoredEdits 
   return { steps, lesson: encodeLesson(lesson), stops: all };
 }
 
-/** Gives the edits to their run, which must be open with its branches and the actions of its history. */
+/**
+ * Restores stored lesson edits and their undo steps into the open run. The run's branches and the
+ * undo steps for its actions must already have been restored.
+ */
 export function loadStoredEdits(session: Session, stored: StoredEdits): void {
   const [branches, { run }] = [session.branches.readAll(), session.record.getCurrentRun()];
   function decodeLesson(lesson: StoredEdits['lesson']): LessonDraft {

@@ -4,11 +4,17 @@ import { createSavedRunPlace, type PageStores, type Place } from '../url/place.t
 import type { RunStorage, Version } from './runStorage.ts';
 import type { TrackedRun } from './runTracker.ts';
 
-/** Goes from the open run to another. Each resolves to false if that is gone. */
+/**
+ * Switches from the open run to another saved or replaced run. Each method resolves to false if
+ * that run no longer exists.
+ */
 export interface RunSwitch {
-  /** Shows that version of a run. Undo then brings back the run that was open. Without `visit`, the browser's history gets an entry. */
+  /**
+   * Opens this version of a run on the screen `view`. Undo then returns to the run that was open.
+   * @param visit wraps the change of run. By default, it adds an entry to the browser's history.
+   */
   show(run: Version | TrackedRun, view: PageView, visit?: Enter): Promise<boolean>;
-  /** Goes back to the run that was replaced last. */
+  /** Reopens the run that was most recently replaced by another. */
   restore(view: PageView): Promise<boolean>;
 }
 
@@ -18,7 +24,10 @@ export function createRunSwitch(
   open: (place: Place, visit?: Enter) => Promise<boolean>,
   addEntry: Enter,
 ): RunSwitch {
-  /** A run that is in memory is shown before this returns. */
+  /**
+   * Opens a version of a run. If the run is still in memory, it is shown synchronously, before the
+   * promise is returned.
+   */
   async function show(
     wanted: Version | TrackedRun,
     view: PageView,

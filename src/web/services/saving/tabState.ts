@@ -9,9 +9,14 @@ import { contentSchema, isLessonDraft, type SavedRun, viewEntries } from './save
 const tabStateSchema = v.object({
   id: v.string(),
   content: v.optional(contentSchema),
-  /** The draft, a lesson or a playlist, from which that content was made for the presentation. */
+  /**
+   * The lesson or playlist draft that the tab is presenting, from which `content` was generated.
+   */
   presents: v.optional(v.object({ id: v.string(), revision: v.nullable(v.string()) })),
-  /** Release 3.0.0 kept here how the tab showed a run of which it had no copy. */
+  /**
+   * How the tab displayed a run of which it had no copy of its own. Only release 3.0.0 wrote this
+   * field.
+   */
   view: v.optional(
     v.object({
       ...viewEntries,
@@ -26,30 +31,43 @@ export type TabState = v.InferOutput<typeof tabStateSchema>;
 /** A stored run or draft, and how to open it. */
 export interface RunToOpen extends SavedRun, Pick<TabState, 'presents'> {
   readonly moment?: NonNullable<TabState['view']>['moment'];
-  /** The event to show, if it is not the one at which the run was left. */
+  /** The index of the event to show, if it differs from the one at which the run was saved. */
   readonly openAt?: number | undefined;
-  /** It is an attempt at the open exercise, and goes on in that. */
+  /**
+   * Set if this is an attempt at the exercise that is already open. It is then replayed in the open
+   * scenario, so that the user stays in the lesson.
+   */
   readonly keepsScenario?: boolean;
-  /** It has actions that an earlier release kept only in the tab's state. */
+  /**
+   * Set if the run has actions that an earlier release kept only in the tab's state, so that it
+   * still needs a saved record.
+   */
   readonly isUnstored?: boolean;
 }
 
-/** Earlier releases stored the text of a link. Text that is neither is opened as one, which reports the damage. */
+/**
+ * Parses a tab's stored state. If the text is not in the current format, it is treated as a link,
+ * which is what earlier releases stored. Damaged text is therefore reported when that link is
+ * opened.
+ */
 function parseTabState(text: string, storage: RunStorage): TabState & { isUnstored?: boolean } {
   const { success, output } = v.safeParse(tabStateSchema, parseStored(text));
   return success ? output : readReleasedTabState(text, storage);
 }
 
-/** The id of the tab's run, and then that of the draft which it has a copy of. */
+/**
+ * Returns the ids that a tab's stored state refers to: that of its run, followed by that of the
+ * draft it is presenting, if any.
+ */
 export function listTabStateIds(text: string, storage: RunStorage): readonly string[] {
   const { id, presents } = parseTabState(text, storage);
   return presents ? [id, presents.id] : [id];
 }
 
 /**
- * The run that a tab's state names, in this tab's own version. Null if the run has been deleted and
- * the tab has no copy of it.
- * @param ownPlaylistId the draft of the playlist that this tab has a copy of
+ * Returns the run that a tab's stored state refers to, in this tab's own version. Returns null if
+ * the run has been deleted and the tab has no copy of it.
+ * @param ownPlaylistId the id of the playlist draft of which this tab has its own copy
  */
 export function findRunOfTabState(
   text: string,

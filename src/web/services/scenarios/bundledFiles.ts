@@ -1,10 +1,14 @@
-// The files in `public`. The single file contains them, and every other build fetches them.
+// Reads the files in `public`. The single-file build contains them, and every other build fetches
+// them.
 
 const getInlineElement = () => globalThis.document?.getElementById('bundled-files');
 
 export const isSingleFile = (): boolean => Boolean(getInlineElement());
 
-/** Identifies the build on a static host; null on other servers and in the single file. */
+/**
+ * Returns the id of this build if the page is served by a static host. Returns null on other
+ * servers and in the single-file build.
+ */
 export const getHostedBuildId = (): string | null =>
   globalThis.document?.querySelector<HTMLMetaElement>('meta[name="paxoscope-build"]')?.content ??
   null;
@@ -18,7 +22,10 @@ function readInlineFile(path: string): string {
   return text;
 }
 
-/** The service worker answers with the file of this build, even after an update. */
+/**
+ * Returns the URL of a bundled file. On a static host it includes the build's id, so that the
+ * service worker answers with this build's version of the file even after an update.
+ */
 export function getFileUrl(path: string): string {
   const buildId = getHostedBuildId();
   return buildId ? `${path}?build=${buildId}` : path;
@@ -38,7 +45,10 @@ export async function fetchText(path: string, tries = 2): Promise<string> {
 const describeStatus = ({ status }: Response) =>
   status < 500 ? 'is not there' : `the server said ${status}`;
 
-/** Some servers answer with the page itself for a missing file. */
+/**
+ * Whether a response is an HTML page. Some servers answer a request for a missing file with the
+ * app's own page.
+ */
 const isPage = ({ headers }: Response) => headers.get('content-type')?.startsWith('text/html');
 
 /** Whether the page could be loaded now, from its server or its service worker. */

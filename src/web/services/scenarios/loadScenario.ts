@@ -12,7 +12,10 @@ export type FetchText = (path: string) => Promise<string>;
 
 export type ScenarioLoadResult = { readonly scenario: Scenario } | { readonly problem: Problem };
 
-/** The text is untrusted. A problem gives the location and reason of the error. */
+/**
+ * Parses and validates the untrusted text of a scenario file. On failure it returns a problem with
+ * the location and reason of the error.
+ */
 export function loadScenarioFromText(text: string): ScenarioLoadResult {
   const decoded = decodeScenario(text);
   if (!decoded.ok) return toProblem(decoded);
@@ -27,8 +30,10 @@ function toProblem(error: Parameters<typeof formatParseError>[0]): ScenarioLoadR
 }
 
 /**
- * @param digest from a link. If the run has changed since, the archived version is loaded. Otherwise
- * the link gets the current wording, and so stays in its lesson.
+ * Loads a bundled scenario by its id.
+ * @param digest the version of the scenario that a link was made with. If the scenario now plays
+ *   differently, that archived version is loaded. If only its wording has changed, the current
+ *   version is loaded, so that the link still opens within its lesson.
  */
 export async function loadBundledScenario(
   fetchText: FetchText,
@@ -62,7 +67,10 @@ async function loadCurrentVersion(fetchText: FetchText, id: string): Promise<Sce
 export const fetchBundledPlaylist = (fetchText: FetchText, name: string): Promise<string> =>
   fetchText(`playlists/${name}.json`);
 
-/** Only the full one has the summaries and terms that Search needs. */
+/**
+ * Which list of bundled scenarios to load. Only the `full` one has the summaries and glossary terms
+ * that *Search* needs.
+ */
 export type CatalogueSize = 'short' | 'full';
 
 export async function loadCatalogue(

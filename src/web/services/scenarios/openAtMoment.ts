@@ -3,7 +3,10 @@ import { isAuthored } from '#engine/scenario/runKinds';
 import { resumeNetworkRun } from '#engine/scenario/savedNetworkRun';
 import type { Session } from '#engine/session/session';
 
-/** Opens a file's scenario, at the moment at which its run was saved if it names one. */
+/**
+ * Opens a scenario from a file. If the file records the event at which its run was saved, the
+ * cursor moves to that event.
+ */
 export async function openAtMoment(session: Session, scenario: Scenario): Promise<void> {
   const openAt = isAuthored(scenario) ? undefined : scenario.playback?.openAt;
   if (!openAt || resumeNetworkRun(scenario)) {
@@ -19,7 +22,10 @@ export async function openAtMoment(session: Session, scenario: Scenario): Promis
   else if (session.store.getState().scenario === scenario) showAsSaved(session, scenario);
 }
 
-/** The picture and the caption are those that a link to the same moment shows. */
+/**
+ * Restores the view and the caption that were shown when a run was saved to a file, as a link to
+ * the same moment would.
+ */
 function showAsSaved({ showDrawing, playback }: Session, scenario: Scenario): void {
   if (isAuthored(scenario) || !scenario.playback?.openAt) return;
   const { picture = null, axis = null } = scenario.playback.openAt;

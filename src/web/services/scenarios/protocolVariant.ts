@@ -11,16 +11,20 @@ export type ProtocolVariant = Pick<ClusterSettings, 'preemption'> & {
   readonly protocol: ProtocolName;
 };
 
-/** `id` is null unless the scenario is bundled. */
+/** A scenario to open, with its id. The id is null unless the scenario is bundled with the app. */
 export interface ChosenScenario {
   readonly scenario: Scenario;
   readonly id: string | null;
-  /** This scenario replaces the requested one. */
+  /**
+   * Set if this scenario was substituted for the requested one, which cannot run under the
+   * requested protocol.
+   */
   readonly isSubstitute?: true;
 }
 
 /**
- * A scenario written for a single protocol is replaced by the requested protocol's first lesson.
+ * Returns the scenario adapted to another protocol and preemption policy. If it cannot run under
+ * that protocol, the protocol's first lesson is returned instead.
  */
 export async function applyProtocolVariant(
   chosen: ChosenScenario,
@@ -48,8 +52,8 @@ export function notifyIfSubstituted(
 }
 
 /**
- * Returns null if the URL asks for no variant, or only for a preemption policy in a leaderless
- * protocol.
+ * Returns the protocol and preemption policy that a URL requests for a scenario. Returns null if it
+ * requests neither, or only a policy for a protocol without a leader.
  */
 export function getVariantFromUrl(
   { protocol, preemption }: UrlOptions,
@@ -63,7 +67,10 @@ export function getVariantFromUrl(
   };
 }
 
-/** A cluster that already uses the protocol keeps its policy. */
+/**
+ * Returns the preemption policy to use when a URL names a protocol but no policy. A cluster that
+ * already uses that protocol keeps its policy, and any other gets `wait`.
+ */
 function defaultPreemption(
   protocol: ProtocolName | null,
   cluster: ClusterSettings,

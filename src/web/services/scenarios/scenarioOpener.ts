@@ -26,7 +26,10 @@ interface ScenarioOpenerOptions {
   loadScenario(id: string): Promise<ScenarioLoadResult>;
   openScenarioFile(scenario: Scenario): Promise<void>;
   openPlaylist(text: string): Promise<void>;
-  /** Opens a trace or a client history, or reports the problem if the file is an invalid scenario. */
+  /**
+   * Opens files that did not parse as a scenario, as logs to check or as a client history. If a
+   * file turns out to be an invalid scenario after all, it reports `scenarioProblem`.
+   */
   openImported(files: readonly File[], scenarioProblem: Problem): Promise<void>;
 }
 
@@ -37,8 +40,8 @@ export interface ScenarioOpener
 }
 
 /**
- * Opens content in place of the current run. Invalid input is reported and leaves the current run
- * intact.
+ * Creates the actions that open a scenario, a file or a new sandbox in place of the current run.
+ * Invalid input is reported and leaves the current run intact.
  */
 export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOpener {
   const { session, catalogue, loadScenario } = options;

@@ -18,8 +18,9 @@ export function withScenarioSuggestion(
 }
 
 /**
- * The entry with the smallest edit distance, ignoring folders. Undefined if that exceeds a third of
- * the name's length.
+ * Returns the catalogue entry whose id is closest to a mistyped id, by the edit distance of their
+ * last path segments. Returns undefined if that distance is more than about a third of the name's
+ * length.
  */
 function nearest(id: string, catalogue: readonly CatalogueEntry[]): CatalogueEntry | undefined {
   let best: CatalogueEntry | undefined;

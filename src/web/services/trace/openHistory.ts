@@ -19,7 +19,10 @@ export interface OpenedHistory extends CallDiagramModel {
 
 export type OpenHistoryResult = { readonly history: OpenedHistory } | { readonly problem: Problem };
 
-/** Enough for thousands of calls without blocking the page for long. */
+/**
+ * The step limit for checking an imported history for linearizability. It is enough for thousands
+ * of calls without blocking the page for long.
+ */
 const MAX_SEARCH_STEPS = 1_000_000;
 
 /** Parses an untrusted client history and checks it for linearizability. */

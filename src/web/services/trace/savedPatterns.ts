@@ -2,7 +2,10 @@ import { deviceStorage } from '../storage.ts';
 
 const KEY = 'lines';
 
-/** Never stored, so that a link cannot change how logs are read in other tabs or later visits. */
+/**
+ * The patterns for parsing log lines that came with a link. They are kept only in memory, so that a
+ * link cannot change how logs are read in other tabs or on later visits.
+ */
 let linkPatterns: string | null = null;
 
 export const getLinkPatterns = (): string | null => linkPatterns;
@@ -11,7 +14,10 @@ export function setLinkPatterns(patterns: string | null): void {
   linkPatterns = patterns;
 }
 
-/** The patterns last used for a file with this name. */
+/**
+ * Returns the patterns for parsing log lines that were last used for a file with this name, or
+ * null.
+ */
 export const loadFilePatterns = (name: string): string | null =>
   deviceStorage.read(`${KEY}:${name}`) || null;
 
@@ -20,14 +26,20 @@ export function saveFilePatterns(patterns: string, files: readonly { name: strin
   for (const { name } of files) if (name) deviceStorage.write(`${KEY}:${name}`, patterns);
 }
 
-/** The patterns that the user confirmed last, which are also tried on other files. */
+/**
+ * Returns the patterns for parsing log lines that the user confirmed most recently, or null. They
+ * are also tried on other files.
+ */
 export const loadRecentPatterns = (): string | null => deviceStorage.read(KEY) || null;
 
 export function saveRecentPatterns(patterns: string | null): void {
   deviceStorage.write(KEY, patterns ?? '');
 }
 
-/** A URL hash that shares the patterns without any log content. */
+/**
+ * Returns a URL hash that shares the patterns for parsing log lines, without any content of the
+ * log.
+ */
 export function createPatternsHash(patterns: string): string {
   return `#lines=${encodeURIComponent(patterns)}&view=check`;
 }

@@ -3,27 +3,38 @@ import type { TextFile } from '#coursework/lab-checker/lines/logEntries';
 import type { CheckedLog } from '#coursework/lab-checker/verdict/verdict';
 import type { OpenedHistory } from './openHistory.ts';
 
-/** The user's own files, shown in place of the cluster. */
+/**
+ * Logs or a client history that the user has imported, which are shown in place of the simulated
+ * cluster.
+ */
 export type ImportedContent = (OpenedTrace | UnrecognizedLog | OpenedHistory | AwaitedFiles) & {
   /** Set while `paxoscope watch` keeps the content up to date. */
   readonly watch?: WatchStatus | undefined;
 };
 
 export interface WatchStatus {
-  /** Identifies the state of the files that is shown; null if the connection is lost. */
+  /**
+   * Identifies the version of the watched files that is shown. It is null if the connection to
+   * `paxoscope watch` is lost.
+   */
   readonly version: string | null;
 }
 
-/** The files, and how the user wants them read. */
+/**
+ * The log files that the user has opened in *Check your lab*, with the settings for reading them.
+ */
 export interface TraceInput {
-  /** A new id for each time that files are opened. */
+  /** An id that is new each time that files are opened. */
   readonly id: number;
   readonly files: readonly TextFile[];
-  /** Null for JSON, and before the format is known. */
+  /**
+   * The patterns with which the lines of a text log are parsed. It is null for JSON logs, and until
+   * the format is known.
+   */
   readonly patterns: string | null;
-  /** The value of `--acceptors`, for watched files. */
+  /** The value of the `--acceptors` flag, if the files come from `paxoscope watch`. */
   readonly acceptors?: string | undefined;
-  /** By run index. */
+  /** The user's corrections to how each run in the log is interpreted, keyed by the run's index. */
   readonly corrections: Readonly<Record<number, RunCorrection>>;
 }
 
@@ -34,22 +45,31 @@ export interface OpenedTrace extends TraceInput {
   readonly chosenRun: number | null;
 }
 
-/** A log in the pattern editor. */
+/**
+ * A log that is open in the editor for line patterns, because it could not be parsed or because the
+ * user wants to change the patterns.
+ */
 export interface UnrecognizedLog extends TraceInput {
   readonly type: 'patterns';
   /** Why the files could not be parsed; null if the user asked to edit the patterns. */
   readonly reason: string | null;
 }
 
-/** Watched files that contain nothing to show yet. */
+/** The state in which `paxoscope watch` is watching files that contain nothing to show yet. */
 export interface AwaitedFiles {
   readonly type: 'waiting';
   readonly names: readonly string[];
-  /** Why their contents cannot be shown. */
+  /**
+   * Why the contents of the watched files cannot be shown, or null if there is no particular
+   * reason.
+   */
   readonly reason: string | null;
 }
 
-/** The run that the user chose, or else the one that most needs attention. */
+/**
+ * Returns the index of the run to show from a checked log. That is the run that the user chose, or
+ * else the one that most needs attention, such as the first with a violation.
+ */
 export function getShownRunIndex({ log, chosenRun }: OpenedTrace, isGrowing: boolean): number {
   const { runs } = log.verdict;
   const isTestRunning = isGrowing && runs.at(-1)?.testResult === null;
@@ -71,7 +91,10 @@ export function getShownRunIndex({ log, chosenRun }: OpenedTrace, isGrowing: boo
 
 const MAX_SOURCE_LENGTH = 2_000;
 
-/** The text of a line, counted through all files. */
+/**
+ * Returns the text of a line of the imported logs. `line` counts from 1 through all files as if
+ * they were concatenated.
+ */
 export function getSourceLine({ files, log }: OpenedTrace, line: number): string {
   const index = log.files.findLastIndex(({ before }) => before < line);
   const text = files[index]?.text ?? '';

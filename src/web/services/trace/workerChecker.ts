@@ -16,7 +16,10 @@ export interface JobOptions {
 
 /** Reads and checks logs without blocking the page. */
 export interface TraceChecker {
-  /** Rejects with the signal's reason when cancelled, and with a SlowPatternError. */
+  /**
+   * Runs one job of the log checker. The promise rejects with the signal's reason if the job is
+   * cancelled, and with a `SlowPatternError` if one of the user's patterns takes too long.
+   */
   run<K extends JobName>(
     name: K,
     input: Jobs[K]['input'],
@@ -24,7 +27,10 @@ export interface TraceChecker {
   ): Promise<Jobs[K]['output']>;
 }
 
-/** A busy worker cannot be interrupted, so it is terminated. One that finishes is reused. */
+/**
+ * Creates a log checker that runs its jobs in a web worker. A busy worker cannot be interrupted, so
+ * cancelling a job terminates it. A worker that finishes its job is reused.
+ */
 export function createWorkerChecker(createWorker: () => Worker): TraceChecker {
   let idle: Worker | null = null;
 

@@ -3,11 +3,17 @@ import { splitHashOptions } from './urlHash.ts';
 /** Whether the URL asks for the page that is meant for an iframe. */
 export const hasEmbedOption = (hash: string): boolean => splitHashOptions(hash).includes('embed');
 
-/** An embed downloads the whole site only if its URL has the option `offline`. */
+/**
+ * Whether the page should download the whole site for offline use. An embed does so only if its URL
+ * has the option `offline`.
+ */
 export const wantsOfflineCopy = (hash: string): boolean =>
   !hasEmbedOption(hash) || splitHashOptions(hash).includes('offline');
 
-/** The options of the same content in a full page. An embed is a presentation unless it names a view. */
+/**
+ * Converts an embed's URL hash to the hash that opens the same content as a full page. The result
+ * opens the presentation, unless the embed shows the sandbox.
+ */
 export function getFullPageHash(hash: string): string {
   const options = splitHashOptions(hash).filter(
     (option) => !/^(embed$|offline$|slides=)/.test(option),
@@ -17,14 +23,17 @@ export function getFullPageHash(hash: string): string {
   return `#${(isSandbox ? options : ['view=stage', ...content]).join('&')}`;
 }
 
-/** The text of the `slides` option, or null. */
+/** Returns the raw value of the URL option `slides`, such as "3-7", or null if it is missing. */
 export const getSlidesOption = (hash: string): string | null =>
   new URLSearchParams(splitHashOptions(hash).join('&')).get('slides');
 
-/** Slide numbers count from 1, and both ends are included. */
+/** A range of slides. Slide numbers count from 1, and both ends are included. */
 export type SlideRange = readonly [first: number, last: number];
 
-/** Reads `3` or `3-7`. Returns a message if that is not a range of the `count` slides. */
+/**
+ * Parses a slide range such as `3` or `3-7`. Returns an error message if the text is not a valid
+ * range within `count` slides.
+ */
 export function parseSlideRange(text: string, count: number): SlideRange | string {
   const match = /^(\d{1,6})(?:-(\d{1,6}))?$/.exec(text);
   if (!match) return 'Expected a slide number or a range, such as 3 or 3-7.';

@@ -6,16 +6,19 @@ import { parseUrlOptions, type UrlOptions } from './urlHash.ts';
 export const FIRST_LESSON_ID = COURSE_LESSONS[0]?.id as string;
 export const DEFAULT_SCENARIO_ID = 'opening';
 
-/** Known before the first render. */
+/** What is known about this visit before the first render, which decides the screen to start on. */
 export interface VisitInfo {
   readonly link: UrlOptions;
-  /** A session from an earlier visit is being restored. */
+  /** Whether a session from an earlier visit is being restored. */
   readonly hasSavedSession: boolean;
-  /** The view that this tab last showed. */
+  /** The screen that this browser tab last showed, or null. */
   readonly lastView: PageView | null;
 }
 
-/** True for the bare URL or `#view=stage`, with no saved session. */
+/**
+ * Whether this is a first visit: there is no saved session, and the URL has no options or only
+ * `#view=stage`.
+ */
 export function isFirstVisit({ link, hasSavedSession }: VisitInfo): boolean {
   return !hasSavedSession && (isBareUrl(link) || isBarePresentationUrl(link));
 }
@@ -23,7 +26,11 @@ export function isFirstVisit({ link, hasSavedSession }: VisitInfo): boolean {
 export const isBarePresentationUrl = (link: UrlOptions): boolean =>
   link.view === 'stage' && isBareUrl({ ...link, view: null });
 
-/** A link's own view wins, then a returning visitor's last view. A first visit opens Home, and only a link opens Details. */
+/**
+ * Returns the screen to show at startup. A screen that the URL names comes first, and then the
+ * screen that a returning visitor last saw. A first visit opens Home. Otherwise *Details* is opened
+ * only if the URL has options.
+ */
 export function getInitialView(visit: VisitInfo): PageView {
   const { link, hasSavedSession, lastView } = visit;
   if (link.view) return link.view;
@@ -33,7 +40,7 @@ export function getInitialView(visit: VisitInfo): PageView {
   return isBareUrl(link) || findPuzzle(link.scenario) ? 'sandbox' : 'bench';
 }
 
-/** The theme does not count, because it selects no content. */
+/** Whether a URL has no options. The `theme` option is ignored, because it selects no content. */
 export function isBareUrl(link: UrlOptions): boolean {
   return Object.entries(parseUrlOptions('')).every(
     ([name, unset]) => name === 'theme' || link[name as keyof UrlOptions] === unset,

@@ -14,13 +14,18 @@ import { createHash, getDetailsUrlOptions, getDrawingUrlOptions } from './urlOpt
 export type PlaceLink =
   { readonly ok: true; readonly hash: string; readonly isSingleSlide?: boolean } | LinkError;
 
-/** The editor's link is for students, so it opens the lesson from its start. */
+/**
+ * Whether a shared link opens the lesson at its first slide rather than at the current moment. That
+ * is so in the lesson editor, whose links are meant for students.
+ */
 export const linksToFirstSlide = (page: PageSession): boolean =>
   page.layout.getState().view === 'write' && hasWrittenSlides(page);
 
 /**
- * A link that opens what is on the screen in any copy of the page. In the editor, that is the lesson.
- * @param maxLength for a QR code, which has the slide alone if the user's playlist exceeds this
+ * Encodes a link that opens what is on screen in any copy of Paxoscope. In the lesson editor, the
+ * link opens the lesson being written.
+ * @param maxLength the length limit for a QR code. If a link with the user's whole playlist would
+ *   exceed it, the link contains only the current slide.
  */
 export function encodePlaceLink(page: PageSession, maxLength?: number): PlaceLink {
   if (linksToFirstSlide(page)) {

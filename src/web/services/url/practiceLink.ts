@@ -1,10 +1,16 @@
 import { createHash } from './urlOptions.ts';
 
-/** What the Practice screen shows. With neither option, it continues where the student left off. */
+/**
+ * The URL options that say what the *Practice* screen shows. If both are null, it continues where
+ * the student left off.
+ */
 export interface PracticeLink {
-  /** A problem's id, or a kind of problem: `table`, `next` or `change`. */
+  /** The id of the problem to show, or a kind of problem: `table`, `next` or `change`. */
   readonly problem: string | null;
-  /** A table of the user's own, which takes precedence. Empty for the form to enter one. */
+  /**
+   * A table of acceptors' votes that the user has entered, which takes precedence over `problem`.
+   * An empty string shows the form for entering one.
+   */
   readonly table: string | null;
 }
 
@@ -34,6 +40,9 @@ const LESSON_PRACTICE: Readonly<Record<number, { title: string; link: PracticeLi
   10: { title: 'What does the new leader propose?', link: linkToProblem('next2-10-5') },
 };
 
-/** The practice for the lesson with this number, from 1; null if it has none. */
+/**
+ * Returns the title and link of the practice problems for the lesson with this number, counted from
+ * 1. Returns null if the lesson has none.
+ */
 export const findLessonPractice = (lesson: number): { title: string; link: PracticeLink } | null =>
   LESSON_PRACTICE[lesson] ?? null;

@@ -6,10 +6,16 @@ import type { BrowserHistory, HistoryEntry } from './navigation.ts';
 
 const KEY = 'history';
 
-/** As many as Chromium and Firefox keep for a tab. */
+/**
+ * The maximum number of history entries whose data is stored. It is as many as Chromium and Firefox
+ * keep for a tab.
+ */
 const MAX_ENTRIES = 50;
 
-/** The entries are JSON in which each playlist's `file` is an index into the files, since many entries share one. */
+/**
+ * The schema of the stored history entries. `entries` is JSON in which each playlist's `file` is
+ * replaced by an index into `files`, because many entries share the same file.
+ */
 const storedSchema = v.object({ entries: v.string(), files: v.array(v.string()) });
 
 function encodeEntries(all: readonly HistoryEntry[]): string {
@@ -31,15 +37,22 @@ function decodeEntries(text: string | null): readonly HistoryEntry[] {
 }
 
 /**
- * Gives the browser's history only the key of each entry, and keeps the rest in the tab's storage.
- * A page cannot change the entries that it has left, so Erase everything could not reach them there.
+ * Wraps the browser's history so that it receives only each entry's key, and keeps the entry's data
+ * in the tab's session storage. A page cannot change history entries that it has left, so *Erase
+ * everything* could not remove data stored in them.
  */
 export function createPrivateHistory(history: BrowserHistory): BrowserHistory {
-  /** The entries, while the tab's storage refuses them. */
+  /**
+   * The history entries, kept in memory while session storage refuses to store them. Otherwise
+   * null.
+   */
   let refused: readonly HistoryEntry[] | null = null;
   const readAll = (): readonly HistoryEntry[] => refused ?? decodeEntries(tabStorage.read(KEY));
 
-  /** Returns what the browser's history gets. */
+  /**
+   * Saves an entry's data in session storage, and returns an entry with only the key, to pass to
+   * the browser's history.
+   */
   function keep(entry: HistoryEntry): HistoryEntry {
     const entries = [...readAll().filter(({ key }) => key !== entry.key), entry].slice(
       -MAX_ENTRIES,

@@ -9,7 +9,10 @@ import { getPresentedPlaylist } from '../course/playlists.ts';
 import { hasWrittenSlides } from '../drafts/editedLesson.ts';
 import type { PageSession } from '../pageSession.ts';
 
-/** Whether the slides are a lesson or a playlist that comes with the page, whose notes are public. */
+/**
+ * Whether the open slides belong to a lesson or playlist that is bundled with the app, so that
+ * their speaker notes are public.
+ */
 export function hasBundledSlides(page: PageSession): boolean {
   if (hasWrittenSlides(page)) return false;
   const order = page.order.getState();
@@ -17,7 +20,10 @@ export function hasBundledSlides(page: PageSession): boolean {
   return page.store.getState().scenarioId !== null && getPresentedPlaylist(page).slides.length > 0;
 }
 
-/** Whether what is open has speaker notes or a solution that would not leave unasked. */
+/**
+ * Whether the open content has speaker notes or a solution that the user wrote. Those are shared
+ * only if the user asks for that.
+ */
 export function hasPrivateParts(page: PageSession): boolean {
   if (hasBundledSlides(page)) return false;
   const { scenario, scenarioId } = page.store.getState();
@@ -33,17 +39,23 @@ export function hasPrivateParts(page: PageSession): boolean {
   );
 }
 
-/** Whether the notes of the slides go with them. */
+/** Whether speaker notes are included when the open slides are shared. */
 const sharesNotes = (page: PageSession): boolean =>
   hasBundledSlides(page) || page.sharing.includesPrivateParts.getState();
 
-/** The playlist as links and embeds carry it. */
+/**
+ * Returns the playlist to put into a link or an embed. The user's speaker notes and solutions are
+ * removed, unless the user has chosen to include them.
+ */
 export function toSharedPlaylist(page: PageSession, playlist: LoadedPlaylist): LoadedPlaylist {
   if (sharesNotes(page)) return playlist;
   return { title: playlist.title, slides: playlist.slides.map(toPublicSlide) };
 }
 
-/** Returns the same slide if it has nothing private. A bundled scenario is named by its id, and stays whole. */
+/**
+ * Returns a slide without the user's speaker notes and solution, or the same object if it has
+ * neither. A bundled scenario is left unchanged, because a link refers to it only by its id.
+ */
 function toPublicSlide(slide: LoadedSlide): LoadedSlide {
   const { notes, ...rest } = slide;
   // A course lesson's text slide brings its notes along into the user's playlist.
@@ -54,7 +66,10 @@ function toPublicSlide(slide: LoadedSlide): LoadedSlide {
   return scenario === bare.scenario ? bare : { ...bare, scenario };
 }
 
-/** What to add to the news that a link was copied. Empty if there is nothing private. */
+/**
+ * Returns the sentence to add to the notification that a link was copied, which says whether the
+ * link includes speaker notes and solutions. It is empty if there are none.
+ */
 export function describePrivateParts(page: PageSession): string {
   if (!hasPrivateParts(page)) return '';
   return sharesNotes(page)

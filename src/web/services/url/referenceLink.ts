@@ -6,9 +6,15 @@ export const LAYERS_TITLE = 'The MIT lab’s layers';
 
 /** What the reference page shows. */
 export interface ReferencePosition {
-  /** Null for basic Paxos. The URL option `protocol` would ask for a new run. */
+  /**
+   * The protocol whose pseudo-code is shown, or null for basic Paxos. Its URL option is
+   * `algorithm`, because `protocol` would start a new run.
+   */
   readonly algorithm: ProtocolName | null;
-  /** Null for the top of the page. Only basic Paxos has the layers. */
+  /**
+   * The section to scroll to, or null for the top of the page. Only basic Paxos has the `layers`
+   * section.
+   */
   readonly part: 'layers' | 'glossary' | null;
 }
 
