@@ -82,8 +82,8 @@ function readSavedPreferences(): readonly [string, unknown][] {
 }
 
 /**
- * Loads and saves the page's layout in browser storage: which screen is shown, and whether the
- * statecharts are collapsed.
+ * Loads and saves the page's layout in browser storage: the screen that this tab shows, and choices
+ * such as a collapsed sidebar or large slides.
  */
 export const browserLayoutStorage: LayoutStorage = {
   load: () => parseSavedLayout(deviceStorage.read('regions')),
