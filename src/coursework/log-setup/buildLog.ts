@@ -1,4 +1,8 @@
-/* Turns the grid of *Set up a log* into a prelude, or into a refusal that says what kind of obstacle there is. */
+/*
+ * Turns the log that the user typed into the *Set up a log* grid into a prelude (scripted steps
+ * that lead the servers to that log before the run starts). If it finds none, it returns a refusal
+ * that says what kind of obstacle there is.
+ */
 
 import { range, sort } from 'd3-array';
 import type { ClusterSettings } from '#engine/scenario/format/index';

@@ -1,4 +1,8 @@
-/* Builds a log in basic Paxos. Each instance is built alone, with one round for each ballot of the plan. */
+/*
+ * Plays the rounds that lead basic Paxos servers to the log that the user typed into *Set up a
+ * log*. Each instance is built separately, with one round for each ballot of its plan (a list of
+ * ballots in ascending order).
+ */
 
 import { least } from 'd3-array';
 import { getProposal, getSlotState, isProposingInSlot } from '#protocols/registry/serverQueries';

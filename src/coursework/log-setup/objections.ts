@@ -1,4 +1,7 @@
-/* Proofs that a slot's cells cannot be reached, either by any correct Paxos or by these servers. */
+/*
+ * Checks the cells that the user typed for one slot in *Set up a log*. It looks for a proof that no
+ * correct Paxos can reach them, or that Paxoscope's servers cannot.
+ */
 
 import {
   type Ballot,

@@ -1,4 +1,7 @@
-/* A plan is a list of ballots in ascending order. These functions list plans, and say what each ballot should do. */
+/*
+ * Lists the plans to try when building the log that the user typed into *Set up a log*, and decides
+ * what each ballot of a plan should do. A plan is a list of ballots to play, in ascending order.
+ */
 
 import { type Ballot, compareBallots, isSameBallot, nextBallot } from '#protocols/shared/ballot';
 import type { Value } from '#protocols/shared/value';

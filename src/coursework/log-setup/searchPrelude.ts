@@ -1,7 +1,8 @@
 /*
- * Searches for a prelude that leads real servers to a wanted log. The log's ballots are played in
- * ascending order, and each accept reaches only the servers whose cells need it. If those ballots do
- * not suffice, up to three are added.
+ * Searches for a prelude: scripted steps that lead the simulated servers to the log that the user
+ * typed into *Set up a log*. The log's ballots are played in ascending order, and each accept
+ * reaches only the servers whose cells need that vote. If those ballots are not enough, up to three
+ * more are added.
  */
 
 import { range, sort, sum } from 'd3-array';

@@ -1,4 +1,7 @@
-/* Reads cells and pasted rows in the spellings that lecture slides use. */
+/*
+ * Parses the cells and pasted rows of the *Set up a log* grid. It accepts the notations that are
+ * common on lecture slides, such as `a=1`, `put(a,1)` and `A 1.S2`.
+ */
 
 import { LOG_GRID } from '#engine/scenario/format/limits';
 import type { TypedCell } from '#engine/scenario/format/types';

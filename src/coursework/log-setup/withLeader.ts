@@ -1,4 +1,8 @@
-/* Builds a log in Multi-Paxos. Each ballot of the plan is one term, in which its owner is elected, proposes and decides. */
+/*
+ * Plays the steps that lead Multi-Paxos servers to the log that the user typed into *Set up a log*.
+ * It follows a plan (a list of ballots in ascending order). Each ballot is one leader's term, in
+ * which the ballot's owner is elected, proposes and decides.
+ */
 
 import { getProtocolOf } from '#protocols/registry/protocols';
 import {

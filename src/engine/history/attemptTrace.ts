@@ -1,4 +1,7 @@
-/* Records what became of each ballot, so that the bands of a story need neither a replay nor a search through its messages. */
+/*
+ * Records the progress and result of each round and election while a run is simulated. The timeline
+ * can then draw them without replaying the run or searching its messages.
+ */
 
 import { isClerk } from '#protocols/api/clerkCalls';
 import { getSlotFacts } from '#protocols/api/historyVariables';

@@ -1,4 +1,8 @@
-/* A snapshot's id means nothing in another run, so branches are copied as the actions that made them. */
+/*
+ * Copies a run's tree of branches so that it can be rebuilt in another run, for example after a
+ * reload. Snapshot ids are valid only within one run, so each branch is copied as the list of
+ * actions that produced it.
+ */
 
 import { isJsonEqual } from '#lib/json';
 import { type RunPath, replayRunPath } from '../scenario/sharing/replay.ts';

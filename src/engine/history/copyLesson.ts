@@ -1,4 +1,8 @@
-/* A snapshot's id means nothing in another run, so a copy of a lesson names each slide's branch instead. */
+/*
+ * Converts the user's edits to a lesson to and from a form that can be saved. An edit refers to a
+ * snapshot by an id that is valid only within one run, so the saved form records each slide's
+ * branch instead.
+ */
 
 import type { Run } from '../scenario/run.ts';
 import type { BranchReader } from './branch.ts';

@@ -1,7 +1,14 @@
 /*
- * A server is behind when it lacks a decided slot that no message in flight brings, and a message to it
- * from the slot's proposer has been lost since the proposal. The kind of fault does not matter. The second
- * condition leaves out the followers of a calm run, which always learn a decision a little late.
+ * Records the periods in which a server is behind the others, called lags.
+ *
+ * A running server counts as behind when it lacks a decided slot and both of these conditions hold,
+ * whatever kind of fault caused them:
+ * - No message in flight is bringing it the decision.
+ * - A message to it from the slot's proposer has been lost since the proposal, or the user is
+ *   holding back a message to it about the slot. This excludes the followers in a run without
+ *   faults, which always learn a decision a little late.
+ *
+ * A server that is not running, or has just restarted, is behind whenever it lacks a decided slot.
  */
 
 import { bisector, least } from 'd3-array';

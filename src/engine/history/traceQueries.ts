@@ -1,4 +1,7 @@
-/* Queries on a trace, which take logarithmic time. A range includes its first and last event. */
+/*
+ * Queries on a trace (the index of what has happened in a run). They find events by binary search,
+ * so they stay fast in a long run. A range of events includes both its first and its last event.
+ */
 
 import { bisector } from 'd3-array';
 import { getMainHarm } from '../safety/mainViolation.ts';

@@ -1,4 +1,8 @@
-/* The conditions that read only the history variables, and the facts that each of them looks at. */
+/*
+ * Evaluates the scenario conditions that depend only on the history variables (the record of all
+ * promises, votes and decisions so far). It also exports the lookups on which each condition is
+ * based.
+ */
 
 import { keysFrom } from '#lib/intMap';
 import type { ClerkCall } from '#protocols/api/clerkCalls';

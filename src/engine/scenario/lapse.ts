@@ -1,6 +1,7 @@
 /*
- * Finds the cause of a harm by experiment. The violations cannot tell it, because the checker keeps
- * only the first breach of each rule, which may have been harmless.
+ * Finds the event that caused a wrong outcome, such as two values being chosen, by replaying the
+ * run without its bugs. The recorded violations cannot identify the cause, because the safety
+ * checker keeps only the first violation of each rule, which may have been harmless.
  */
 
 import { range } from 'd3-array';

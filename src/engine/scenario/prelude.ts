@@ -1,4 +1,7 @@
-/* Plays a scenario's prelude, which gives a run that begins with a log a real history. */
+/*
+ * Plays a scenario's prelude: the hidden steps that lead to a run's first state. A run that begins
+ * with a prepared log thereby has a real history of promises and votes.
+ */
 
 import { type ClerkCall, createCall } from '#protocols/api/clerkCalls';
 import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '#protocols/api/world';

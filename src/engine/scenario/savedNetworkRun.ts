@@ -1,4 +1,8 @@
-/* A run of *Be the network* in a file. Its clicks are a script there, and become the user's own again when it is opened. */
+/*
+ * Saves and resumes a game of *Be the network*, in which the user delivers each message by hand.
+ * The file stores the user's moves as a script. When the file is opened, the script is converted
+ * back into the user's own moves, so that the game can continue.
+ */
 
 import type { ClusterEvent } from '#protocols/api/world';
 import type { Scenario } from './format/index.ts';

@@ -1,4 +1,7 @@
-/* Proposers that preempt each other because they all retry after the same time. */
+/*
+ * Detects duels, in which proposers keep preempting each other because they all retry after the
+ * same timeout.
+ */
 
 import type { Address } from '#simulator/address';
 import { getDelayRange } from '#simulator/network';
@@ -67,10 +70,7 @@ export function isSteadyDuel(snapshot: Snapshot, retries: number): boolean {
   return isBare && listTooSlowServers(snapshot, duel).length > 0;
 }
 
-/**
- * Returns the running servers that are so slow that a round trip to them takes longer than the
- * retry timeout of the dueling proposers.
- */
+/** The running servers that are so slow that a round trip to them takes longer than the duel's timeout. */
 export function listTooSlowServers({ world }: Snapshot, { retryMs }: Duel): readonly Address[] {
   const [usualDelay] = world.weather.delay;
   return world.nodes

@@ -1,4 +1,7 @@
-/* A client makes one call at a time, and queues those that it is given meanwhile. */
+/*
+ * Queries on the clients' queues. A client makes one call at a time, and queues any further calls
+ * that it is given in the meantime.
+ */
 
 import { range, sum } from 'd3-array';
 import { getAt, keysFrom } from '#lib/intMap';

@@ -1,4 +1,7 @@
-/* The state of a run about one value, as in *Be the network*. */
+/*
+ * Queries on the state of a run that chooses only a single value, such as the *Be the network*
+ * game.
+ */
 
 import type { SlotState } from '#protocols/api/protocol';
 import type { ClusterCall, ClusterMessage } from '#protocols/api/world';
@@ -45,10 +48,7 @@ export const nameWaitingMessage = ({
 }: Envelope<ClusterMessage>): PhraseOrString =>
   phrase`${getMessageTitle(message)}, ${formatAddress(from)} to ${formatAddress(to)}`;
 
-/**
- * Describes how a server would begin its next ballot if the user asked it to: the event to apply,
- * and the value that it would propose.
- */
+/** How a server would begin its next ballot. */
 export interface NextBallot {
   readonly server: Address;
   /**

@@ -1,4 +1,8 @@
-/* Apart from the listing, which only the screens that show it download. */
+/*
+ * Determines which rules to highlight in the Multi-Paxos pseudocode for an event. This is separate
+ * from `pseudocode.ts`, so that only the screens that show the pseudocode have to download that
+ * file.
+ */
 
 import type { ListRulesRun } from '../shared/pseudocode.ts';
 import type { MultiServer } from './server.ts';

@@ -1,4 +1,7 @@
-/* Apart from the listing, which only the screens that show it download. */
+/*
+ * Determines which rules to highlight in the PMMC pseudocode for an event. This is separate from
+ * `pseudocode.ts`, so that only the screens that show the pseudocode have to download that file.
+ */
 
 import type { ListRulesRun } from '../shared/pseudocode.ts';
 import type { PmmcServer } from './server.ts';

@@ -1,6 +1,7 @@
 /*
- * What a protocol adds to a machine for its full chart: places and wording. The states and the
- * transitions come from the machine. Lengths are in em, and a pill measures 6.8 by 2.
+ * Types for the positions and labels that a protocol supplies for drawing a state machine's full
+ * chart. The states and transitions themselves come from the machine. Lengths are in em, and the
+ * rounded box of a state is 6.8 wide and 2 high.
  */
 
 export type Position = readonly [x: number, y: number];

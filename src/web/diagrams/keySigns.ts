@@ -1,4 +1,4 @@
-/* The words of the key line under a picture. */
+/* Writes the text of the one-line legend under a diagram. */
 
 /**
  * The whitespace between two entries of a diagram's legend. A dot as a separator would look like

@@ -1,4 +1,7 @@
-/* What the captions of Keep sending need to know about the cluster and its recent past. */
+/*
+ * Queries on the cluster and its recent past, for the captions that are shown while the *Keep
+ * sending* switch generates requests continuously.
+ */
 
 import { bisectRight, greatest } from 'd3-array';
 import { getAcceptorsAt } from '#protocols/registry/members';

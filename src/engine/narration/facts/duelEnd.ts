@@ -1,4 +1,4 @@
-/* A duel of proposers from the moment when the user switches on backoff. */
+/* Tracks how a duel between proposers ends after the user switches on backoff. */
 
 import type { DecisionEvent } from '../../history/slotTrace.ts';
 import { listBetween } from '../../history/traceQueries.ts';

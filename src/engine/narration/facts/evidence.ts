@@ -1,4 +1,8 @@
-/* Whatever words a caption also says what it rests on, so that no picture has to guess that. */
+/*
+ * Defines a caption's evidence: the server, slot and messages that the caption is about. Each
+ * function that writes a caption also returns its evidence, so that the diagrams do not have to
+ * guess what to highlight.
+ */
 
 import type { PhraseOrString } from '#protocols/shared/phrase';
 import type { Address } from '#simulator/address';

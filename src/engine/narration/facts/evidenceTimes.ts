@@ -1,4 +1,7 @@
-/* Finds the events at which the parts of a proof happened, so that they can be listed in order. */
+/*
+ * Finds the event at which each fact in the proof of a safety violation became true, so that the
+ * facts can be listed in chronological order.
+ */
 
 import { getSlotFacts, type HistoryVariables, wasIssued } from '#protocols/api/historyVariables';
 import {

@@ -1,4 +1,7 @@
-/* How far a takeover has got, so that it can be drawn on one axis from its first timer to its new leader. */
+/*
+ * Determines how far a change of leader has progressed. The timeline uses this to draw the whole
+ * change on one time axis, from the first follower's timer to the election of the new leader.
+ */
 
 import { min } from 'd3-array';
 import { isClerk } from '#protocols/api/clerkCalls';

@@ -1,4 +1,4 @@
-/* The captions for a call of Start or Done. */
+/* Writes the captions for calls of the Paxos library's Start and Done functions. */
 
 import { getServerState } from '#protocols/api/world';
 import { getSlotStatus } from '#protocols/registry/serverQueries';

@@ -1,4 +1,7 @@
-/* What the words of `milestoneWords.ts` rest on. */
+/*
+ * Finds the server, slot and messages that a milestone's caption is about. A milestone is an event
+ * that gets its own caption, and `milestoneWords.ts` writes the caption's text.
+ */
 
 import { greatest } from 'd3-array';
 import { isClerk } from '#protocols/api/clerkCalls';

@@ -1,4 +1,7 @@
-/* The words for a server that can send but not hear, because links to it are cut in one direction. */
+/*
+ * Writes the caption text for a server that can send messages but not receive them, because its
+ * links are cut in only one direction.
+ */
 
 import { type Address, formatAddress } from '#simulator/address';
 import { isLinkCut } from '#simulator/links';

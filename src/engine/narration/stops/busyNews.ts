@@ -1,4 +1,8 @@
-/* Which of a run's milestones are worth a stop under Keep sending: those that a routine round lacks. */
+/*
+ * Decides which events get a caption while the *Keep sending* switch generates requests
+ * continuously. Only events that do not occur in a routine round get one, such as a retry or an
+ * election.
+ */
 
 import { getServerState } from '#protocols/api/world';
 import { describeMessage } from '#protocols/registry/presenters';

@@ -1,6 +1,7 @@
 /*
- * The network may deliver a reply twice, and the proposer then counts it once. That has no stop of its
- * own, but is noted at the stop at which the proposer has its majority.
+ * Detects replies that the network delivered twice, which the proposer counts only once. Playback
+ * does not pause for such a duplicate. Instead, the duplicate is mentioned in the caption that is
+ * shown when the proposer reaches its majority.
  */
 
 import type { ClusterMessage } from '#protocols/api/world';

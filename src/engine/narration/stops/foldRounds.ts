@@ -1,4 +1,8 @@
-/* A server's catching up on many slots has many milestones and one point, so it is folded into one at its start. */
+/*
+ * Merges the captions of a long catch-up. A server that catches up on many slots causes many events
+ * that would each get a caption. They all make the same point, so they are replaced by one caption
+ * at the start of the catch-up.
+ */
 
 import { sum } from 'd3-array';
 import type { Address } from '#simulator/address';

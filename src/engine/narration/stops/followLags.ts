@@ -1,4 +1,8 @@
-/* Stops are also found among simulated events, which are in no trace, so the trace's lags are continued through them. */
+/*
+ * Tracks which servers are behind while the run is simulated ahead to find where playback should
+ * pause. The trace (the index of what has happened) covers only recorded events, so this file
+ * continues its records of missed slots through the simulated ones.
+ */
 
 import { sort } from 'd3-array';
 import type { Address } from '#simulator/address';

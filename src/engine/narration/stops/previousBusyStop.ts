@@ -1,4 +1,8 @@
-/* The stops of Keep sending are found forwards, so Previous reads the run again from an earlier event. */
+/*
+ * Finds the point to which the *Previous* button goes back while the *Keep sending* switch is on.
+ * The points at which playback pauses can only be computed forwards, so this scans the run again
+ * from an earlier event.
+ */
 
 import type { Branch } from '../../history/branch.ts';
 import type { Snapshot } from '../../scenario/run.ts';

@@ -1,6 +1,7 @@
 /*
- * A run is at rest when it has no stop left to play. Autoplay, Go to end, the timeline's forecast, a
- * slide's what-if and the outcome sentence all take that from this file.
+ * Decides when a run is at rest, which means that it has no stop (a point at which playback pauses)
+ * left to play. Autoplay, *Go to end*, the timeline's forecast, the changes that a viewer tries on
+ * a slide, and the closing caption all use this one definition.
  */
 
 import { cursorAt, type RunCursor } from '../../history/visibleChanges.ts';

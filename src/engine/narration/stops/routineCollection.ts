@@ -1,8 +1,12 @@
 /*
- * Garbage collection follows every request, and would otherwise take over runs about something else.
- * It is news only the first time in a run without faults, and when it frees several slots that a
- * server had missed. Both depend only on the events up to it, so Previous finds the same stops as
- * Next phase.
+ * Keeps routine garbage collection from getting captions. Garbage collection follows every request,
+ * so its captions would dominate runs that are about something else. It gets a caption only in two
+ * cases:
+ * - It is the first collection in a run without faults.
+ * - It frees several slots that a server had missed.
+ *
+ * Both cases depend only on the events up to the collection, so *Previous* pauses at the same
+ * points as *Next phase*.
  */
 
 import { group } from 'd3-array';

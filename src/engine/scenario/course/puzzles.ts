@@ -1,4 +1,7 @@
-/* The series *Try to break it*. Each puzzle's run, goal and texts are in its scenario. */
+/*
+ * Lists the puzzles of the series *Try to break it*. Each puzzle's run, goal and texts are defined
+ * in its scenario file.
+ */
 
 import type { ProcessName } from '../format/index.ts';
 

@@ -1,4 +1,6 @@
-/* The searches that answer "Is it still safe?", in the order in which they run. */
+/*
+ * Builds the sequence of model-checker searches that runs when the user asks "Is it still safe?".
+ */
 
 import type { SmallSearch } from '#protocols/api/smallSearch';
 import { getProtocol } from '#protocols/registry/protocols';

@@ -1,6 +1,9 @@
 /*
- * Tries every combination of a puzzle's faults. The page judges a run where it rests, which takes the
- * narration to find. The search judges it at a fixed time instead, long after its last fault.
+ * Searches for a puzzle's solutions by trying every combination of its faults.
+ *
+ * The web page checks the puzzle's goal when the run has nothing left to play. Finding that point
+ * requires the code in `narration`, which this layer cannot import. The search therefore checks the
+ * goal at a fixed time, long after the last fault.
  */
 
 import type { ClusterEvent } from '#protocols/api/world';

@@ -1,4 +1,7 @@
-/* Apart from the editor's other edits, because opening stored work needs these. */
+/*
+ * Adds or replaces a slide or a question in a lesson draft. These functions are separate from the
+ * editor's other edits in `editDraft.ts`, because opening a saved run also needs them.
+ */
 
 import type {
   CaptionedBranch,

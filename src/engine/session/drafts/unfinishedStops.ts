@@ -1,4 +1,8 @@
-/* A lesson's file cannot hold a slide without a caption or an unfinished question, so earlier releases stored them beside it. */
+/*
+ * Restores the unfinished slides and questions of a lesson that an earlier release saved. A lesson
+ * file cannot hold a slide without a caption or an unfinished question, so those releases stored
+ * them separately from the file.
+ */
 
 import type { CaptionedBranch } from '../../history/captionedBranch.ts';
 import { type DraftStop, getDraftNarration, type LessonDraft } from '../../history/lessonDraft.ts';

@@ -1,4 +1,7 @@
-/* A script decides when its clients retry, so that no retry crosses the rounds that its captions are about. */
+/*
+ * Helpers with which an experiment's script controls when its clients retry. This keeps retries
+ * from overlapping the rounds that the captions describe.
+ */
 
 import { getProtocol } from '#protocols/registry/protocols';
 import { CLERK_RETRY_TIMER } from '#protocols/shared/kv/clerkRules';

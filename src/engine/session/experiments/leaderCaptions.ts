@@ -1,4 +1,4 @@
-/* The stops that several experiments with a leader have in common. */
+/* Script steps and captions that are shared by several experiments in protocols with a leader. */
 
 import type { PeerName } from '../../scenario/format/index.ts';
 import { sent } from './points.ts';

@@ -1,6 +1,8 @@
 /*
- * Each featured bug has a companion: the steps of its lesson up to the broken rule, and then what a
- * correct server does. The lesson's later steps wait for messages that such a server never sends.
+ * Creates the run that shows the lesson of a featured bug (one that the sandbox offers in its menu)
+ * with the bug turned off. The run reuses the lesson's steps up to the broken rule, and then
+ * follows a companion script that shows what a correct server does. The lesson's later steps cannot
+ * be reused, because they wait for messages that a correct server never sends.
  */
 
 import { getProtocol } from '#protocols/registry/protocols';

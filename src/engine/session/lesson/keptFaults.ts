@@ -1,6 +1,8 @@
 /*
- * A what-if makes the faults of its slide again, as ordinary actions. This file tells them from the
- * viewer's own by comparing them with the script, so that a link needs to store nothing more.
+ * Separates the viewer's own actions from the script's faults in a what-if (a change that the
+ * viewer tries on a slide). A what-if repeats the slide's faults as ordinary actions. They are
+ * recognized by comparing them with the script, so a link does not have to store which actions are
+ * whose.
  */
 
 import type { Action } from '../../history/externalEvents.ts';

@@ -1,4 +1,8 @@
-/* A viewer who drops one message of a round asks about that round's slot, whatever else the run goes on to do. */
+/*
+ * Describes the result when a viewer drops one message of a round on a slide. The description is
+ * about that round's slot, whatever else happens in the run, because that slot is what the viewer
+ * wants to know about.
+ */
 
 import { range } from 'd3-array';
 import { getSlotFacts } from '#protocols/api/historyVariables';

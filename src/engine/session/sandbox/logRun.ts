@@ -1,4 +1,4 @@
-/* The run that begins with a log from *Set up a log*. */
+/* Creates and opens a run that starts from a log that the user typed into *Set up a log*. */
 
 import { isJsonEqual } from '#lib/json';
 import type { ProtocolName } from '#protocols/api/settings';

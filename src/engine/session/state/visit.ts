@@ -1,4 +1,7 @@
-/* A visit takes the whole screen to an earlier moment, and remembers the one that it has left. */
+/*
+ * Rules for a visit, which is a temporary jump of the whole screen to an earlier event, such as the
+ * round that decided a slot. A visit remembers the event from which the user jumped.
+ */
 
 import { findSlotDecision } from '../../narration/facts/slots/firstDecisions.ts';
 import type { SessionState } from './state.ts';

@@ -1,4 +1,7 @@
-/* The evidence of the captions that the narration does not word: an event's own sentence, and a script's. */
+/*
+ * Finds the server, slot and messages that a caption is about, for two kinds of caption that do not
+ * provide this themselves: the description of a single event, and a caption from a script.
+ */
 
 import { type Address, parseAddress } from '#simulator/address';
 import { type Evidence, NO_EVIDENCE } from '../../narration/facts/evidence.ts';

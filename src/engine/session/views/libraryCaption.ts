@@ -1,4 +1,4 @@
-/* The captions for the calls of the Paxos library. */
+/* Provides the captions for calls of the Paxos library's Start, Done and Status functions. */
 
 import { isShownAsCall } from '../../history/libraryCalls.ts';
 import { findLatestCall } from '../../history/traceQueries.ts';

@@ -1,7 +1,8 @@
 /*
- * A slide shows one prepared step, and says all that it can. The sandbox shows any moment of any
- * run, so it says less, and keeps things in place as the run goes on. These options are all that
- * differs between the two, apart from where the nodes stand.
+ * The options of the cluster diagram, for slides and for the sandbox. A slide shows one prepared
+ * step, so it shows as much detail as it can. The sandbox can show any moment of any run, so it
+ * shows less, and keeps elements in place as the run goes on. Apart from the positions of the
+ * nodes, these options are the only differences between the two.
  */
 
 import type { Density } from './types.ts';

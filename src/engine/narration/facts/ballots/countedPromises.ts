@@ -1,4 +1,7 @@
-/* Whether a promise was counted or came late. The votes and the phases of a ballot must agree on that. */
+/*
+ * Determines which promises a proposer counted, and which arrived too late. `slotVotes.ts` and
+ * `phases.ts` both use this file, because they must agree on the answer.
+ */
 
 /** The events that end a ballot's phase 1. Each is null if it has not happened. */
 export interface Phase1End {

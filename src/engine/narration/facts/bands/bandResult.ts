@@ -1,4 +1,8 @@
-/* What had come of a band's attempt when the band ended. */
+/*
+ * Determines the result to show under a band (the section of the timeline that shows one round or
+ * election), such as "chosen" or "preempted". The result is the one at the time when the band
+ * ended.
+ */
 
 import { compareBallots, isSameBallot } from '#protocols/shared/ballot';
 import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex.ts';

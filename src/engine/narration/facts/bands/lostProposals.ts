@@ -1,4 +1,8 @@
-/* In PMMC, a replica gives a request its slot. If that proposal reaches no leader, no attempt shows it. */
+/*
+ * Finds PMMC proposals that were lost. In PMMC, a replica picks a slot for a request and proposes
+ * it to the leaders. If the proposal reaches no leader, it starts no round, so the timeline has to
+ * show it separately.
+ */
 
 import { max } from 'd3-array';
 import { getProtocol } from '#protocols/registry/protocols';

@@ -1,7 +1,10 @@
 /*
- * A story begins with the latest request that found nothing left of any fault. So it begins with the
- * round that its first fault hit or followed, and lasts until the first request after the recovery.
- * A request that lets Min pass what a server has missed still belongs to it.
+ * Finds the event at which the timeline's *Messages* view begins. That is the latest request that
+ * was sent to a healthy cluster, in which no effect of an earlier fault remained.
+ *
+ * After a fault, the view therefore begins with the round that the first fault interrupted or
+ * followed, and keeps that beginning until the first request after the recovery. A request that
+ * lets Min pass the slots that a server missed still counts as part of the recovery.
  */
 
 import { getProtocol } from '#protocols/registry/protocols';

@@ -1,4 +1,7 @@
-/* The evidence that several outcomes share. */
+/*
+ * Helpers that return the evidence (the server, slot and messages that a caption is about) for
+ * several sentences of a run's closing caption.
+ */
 
 import { citeMessage, type Evidence } from '../evidence.ts';
 import type { RequestRoute } from '../explainRequest.ts';

@@ -1,4 +1,7 @@
-/* The trace's lags, as captions, columns and the pace need them. */
+/*
+ * Queries on the periods in which a server is behind and catches up on missed slots. The captions,
+ * the timeline's columns and the pacing of playback all use them.
+ */
 
 import { bisectLeft, bisectRight, sort } from 'd3-array';
 import { getMessageCategory } from '#protocols/registry/messages';

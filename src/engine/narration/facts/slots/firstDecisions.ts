@@ -1,4 +1,7 @@
-/* Where a branch first decides a slot or a request, also beyond the cursor. */
+/*
+ * Finds the event at which a slot or a request is first decided on a branch of the run. That event
+ * may be later than the one that the user is viewing.
+ */
 
 import { createAppendOnlyIndex, getItemsAt } from '../../../history/appendOnlyIndex.ts';
 import type { RunTrace, TracedRequest } from '../../../history/runTrace.ts';

@@ -1,4 +1,8 @@
-/* In a busy cluster, new slots are decided while a server catches up, which cuts its catch-up into pieces. */
+/*
+ * Merges the timeline columns of a server's long catch-up into one. In a busy cluster, new slots
+ * are decided while the server catches up, and their columns would otherwise split the catch-up
+ * into pieces.
+ */
 
 import { bisectRight } from 'd3-array';
 import type { Address } from '#simulator/address';

@@ -1,6 +1,7 @@
 /*
- * Min usually passes one slot with each request, which is no news. When it passes several at once,
- * something had held it up. The caption and the timeline's lanes both tell of such a leap.
+ * Detects when Min jumps over several slots at once. Min usually advances by one slot with each
+ * request, which needs no comment. A jump means that something had been holding Min back, so both
+ * the caption and the timeline report it.
  */
 
 import type { Address } from '#simulator/address';

@@ -1,16 +1,17 @@
 /*
- * Tells a run as a list of entries, which the timeline draws as columns and the closing caption
- * sums up. For example, S1 crashes in phase 1, and its client's retry leaves a hole:
+ * Summarizes a run as a list of entries. The timeline draws each entry as a column, and the closing
+ * caption is based on them. In this example, S1 crashes in phase 1, and its client's retry leaves a
+ * hole:
  *
- *   slot events                            entries
- *   S1 proposes a=x in 0                   unfinished: 0, a=x, by S1
- *   S1 crashes                             status: S1 crashed
- *   S2 proposes a=x in 1; S2, S3 decide    decided: 1, a=x, by S2, at S2 and S3
- *   S2 proposes no-op in 0; S2, S3 decide  decided: 0, no-op, by S2, at S2 and S3
- *   S1 restarts, and decides 0 and 1       status: S1 restarted; catch-up: S1 gets 0 and 1
+ * slot events                            entries
+ * S1 proposes a=x in 0                   unfinished: 0, a=x, by S1
+ * S1 crashes                             status: S1 crashed
+ * S2 proposes a=x in 1; S2, S3 decide    decided: 1, a=x, by S2, at S2 and S3
+ * S2 proposes no-op in 0; S2, S3 decide  decided: 0, no-op, by S2, at S2 and S3
+ * S1 restarts, and decides 0 and 1       status: S1 restarted; catch-up: S1 gets 0 and 1
  *
- * A proposal that simply succeeds needs no entry of its own. Only the end of the run is read, so
- * the work does not grow with its length.
+ * A proposal that simply succeeds needs no entry besides its decision. Only the end of the run is
+ * read, so the cost does not grow with the run's length.
  */
 
 import { getSlotFacts } from '#protocols/api/historyVariables';

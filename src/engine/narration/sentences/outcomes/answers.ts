@@ -1,4 +1,6 @@
-/* What a client or a proposer got in the end. */
+/*
+ * Sentences for a run's closing caption that say what result a client or a proposer got in the end.
+ */
 
 import { max } from 'd3-array';
 import type { ClerkCall } from '#protocols/api/clerkCalls';

@@ -1,4 +1,4 @@
-/* What came of a message that arrived twice. */
+/* Sentences for a run's closing caption that say what effect a duplicated message had. */
 
 import { isClerk } from '#protocols/api/clerkCalls';
 import { getMessageCategory } from '#protocols/registry/messages';

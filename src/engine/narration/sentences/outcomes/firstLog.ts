@@ -1,4 +1,7 @@
-/* What came of a log that was set up, if the run had no hole to fill and no request from the user. */
+/*
+ * Sentences for the closing caption of a run that began with a prepared log. They are used if the
+ * run had no hole to fill and the user has sent no request.
+ */
 
 import { sort } from 'd3-array';
 import { getProtocol } from '#protocols/registry/protocols';

@@ -1,4 +1,7 @@
-/* What came of the messages that the user held back and released. */
+/*
+ * Sentences for a run's closing caption that say what happened to the messages that the user held
+ * back and later released.
+ */
 
 import { sort } from 'd3-array';
 import { isClerk } from '#protocols/api/clerkCalls';

@@ -1,4 +1,7 @@
-/* What came of the round that a call of Start began, in a run that is about the Paxos library. */
+/*
+ * Sentences for the closing caption of a run in which the user calls the Paxos library directly.
+ * They give the result of the round that a call of Start began.
+ */
 
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { phrase } from '#protocols/shared/phrase';

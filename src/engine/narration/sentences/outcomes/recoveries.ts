@@ -1,4 +1,7 @@
-/* How the cluster got over a fault, by a new leader or a catch-up, and who is still behind. */
+/*
+ * Sentences for a run's closing caption that say how the cluster recovered from a fault, through a
+ * new leader or a catch-up, and which servers are still behind.
+ */
 
 import { sort } from 'd3-array';
 import { getSlotFacts } from '#protocols/api/historyVariables';

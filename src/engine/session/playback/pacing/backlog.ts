@@ -1,7 +1,8 @@
 /*
- * A user who presses Put five times does not want five rounds explained phase by phase. So in a free
- * run, Play passes a routine request that has another queued behind it as one stop, at the pace of
- * Keep sending. Next phase keeps all stops.
+ * Speeds up playback while requests are queued. A user who presses *Put* five times does not want
+ * five rounds explained phase by phase. So in a run without a script, *Play* treats a routine
+ * request that has another queued behind it as a single step, at the same pace as *Keep sending*.
+ * *Next phase* still pauses at every phase.
  */
 
 import type { Branch, BranchStep } from '../../../history/branch.ts';

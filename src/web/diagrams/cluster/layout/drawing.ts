@@ -1,4 +1,7 @@
-/* What the layout's passes hand on. Each takes the drawing so far, and returns it with more in it. */
+/*
+ * Defines `Drawing`, the partial layout of the cluster diagram. Each layout pass takes the drawing
+ * so far, and returns a new one with more elements in it.
+ */
 
 import type { Point, Size } from '#lib/geometry';
 import type { ClusterOptions } from '../options.ts';

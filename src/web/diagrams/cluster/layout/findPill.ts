@@ -1,4 +1,7 @@
-/* The search for the place of one message's pill. Costs are those of routes.ts. */
+/*
+ * Searches for the best position of one message's label (its "pill") in the cluster diagram. The
+ * penalties use the same scale as those in routes.ts.
+ */
 
 import { pairs } from 'd3-array';
 import type { Point, Size } from '#lib/geometry';

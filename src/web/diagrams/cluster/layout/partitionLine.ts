@@ -1,4 +1,7 @@
-/* One line that stands for all the cut links of a partition. */
+/*
+ * Finds the single line with which the cluster diagram shows a network partition, instead of
+ * drawing each cut link.
+ */
 
 import { cross, max, min, pairs, range } from 'd3-array';
 import { clamp, type Point } from '#lib/geometry';

@@ -1,4 +1,7 @@
-/* Decides in which order the messages get their routes and their pills. */
+/*
+ * Decides the order in which the cluster diagram routes the messages' arrows and places their
+ * labels.
+ */
 
 import { sort } from 'd3-array';
 import type { ClusterModel, MessageModel } from '../types.ts';

@@ -1,4 +1,7 @@
-/* The links that carry no message, and the notes on those that are cut. */
+/*
+ * Places the cluster diagram's lines for links that carry no message, and the notes on links that
+ * are cut.
+ */
 
 import { range } from 'd3-array';
 import type { Point } from '#lib/geometry';

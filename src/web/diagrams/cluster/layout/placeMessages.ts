@@ -1,4 +1,7 @@
-/* Decides which messages get a pill, and gives the others a place to click. */
+/*
+ * Decides which messages get a label in the cluster diagram, and gives each of the other messages a
+ * click target.
+ */
 
 import { groups, least, min, range, sort } from 'd3-array';
 import { clamp, type Point } from '#lib/geometry';

@@ -1,4 +1,7 @@
-/* The notes that say what is chosen, and what each outlined majority did. */
+/*
+ * Places the cluster diagram's notes that say which value is chosen, and what each outlined
+ * majority did.
+ */
 
 import type { ChosenModel, QuorumModel } from '../types.ts';
 import { addNote, type Drawing, getBoxes, type PlacedNote } from './drawing.ts';

@@ -1,4 +1,7 @@
-/* Clients and discs keep their places, and say as much as the room around them allows. */
+/*
+ * Fits the text of the clients, and of the servers that are drawn as circles, in the cluster
+ * diagram. They keep their positions, and show as much text as the space around them allows.
+ */
 
 import { range, sort } from 'd3-array';
 import { clamp } from '#lib/geometry';

@@ -1,4 +1,7 @@
-/* Messages get their routes before their pills, so that no pill can hide an arrowhead. */
+/*
+ * Chooses a route for each message's arrow in the cluster diagram. Arrows are routed before their
+ * labels are placed, so that no label can hide an arrowhead.
+ */
 
 import type { Point } from '#lib/geometry';
 import type { MessageModel } from '../types.ts';

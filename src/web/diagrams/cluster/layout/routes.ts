@@ -1,4 +1,7 @@
-/* The ways that an arrow can take between two nodes: parallel straight lines, and curves for when those are taken. */
+/*
+ * Lists the routes that an arrow can take between two nodes of the cluster diagram: parallel
+ * straight lines, and curves for when the straight lines are occupied.
+ */
 
 import { cross, range } from 'd3-array';
 import { clamp, type Point, type Size } from '#lib/geometry';

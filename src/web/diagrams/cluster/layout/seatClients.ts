@@ -1,4 +1,7 @@
-/* Finds each client a fixed place outside the ring, near the server that it asks first. */
+/*
+ * Finds a fixed position for each client in the cluster diagram. The position is outside the ring
+ * of servers, near the server that the client contacts first.
+ */
 
 import { cross, range, sort } from 'd3-array';
 import {

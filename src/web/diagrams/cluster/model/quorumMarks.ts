@@ -1,4 +1,7 @@
-/* What the picture says about majorities, and about the values that they have chosen. */
+/*
+ * Builds the part of the cluster diagram's model that shows majorities and the values that they
+ * have chosen.
+ */
 
 import { getSlotFacts } from '#engine/safety/recordFacts';
 import type { Snapshot } from '#engine/scenario/run';

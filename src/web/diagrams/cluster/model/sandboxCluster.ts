@@ -1,4 +1,7 @@
-/* The cluster of a run that the user steers. It follows the caption's evidence, as the timeline does. */
+/*
+ * Builds the model of the cluster diagram for the sandbox, where the user controls the run. Like
+ * the timeline, the diagram focuses on the server, slot and messages that the caption is about.
+ */
 
 import { groups } from 'd3-array';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';

@@ -1,4 +1,4 @@
-/* Moves a message along its arrow between renders. */
+/* Animates a message along its arrow in the cluster diagram, between React renders. */
 
 import type { Point } from '#lib/geometry';
 import { ARROWHEAD_LENGTH, getHeadBox } from '../layout/drawing.ts';
