@@ -6,13 +6,14 @@ import type { MessageTraits } from './network.ts';
 import type { World } from './world.ts';
 
 /**
- * A gossiping counter, unrelated to Paxos: the highest count wins, and receivers acknowledge it.
+ * The state of a node in a toy protocol for testing the simulator. Nodes gossip a counter, the
+ * highest count wins, and receivers acknowledge it.
  */
 export interface ToyState {
   readonly self: Address;
   readonly others: readonly Address[];
   readonly count: number;
-  /** Names of the timers that fired, and senders of the acks heard, in order. */
+  /** A log of the timers that have fired and the acks that have arrived at this node, in order. */
   readonly heard: readonly string[];
 }
 
@@ -72,7 +73,10 @@ const post: MessageTraits<ToyMessage> = {
 
 export const toyKernel: Kernel<ToyState, ToyMessage, ToyRequest> = createKernel(toyActor, post);
 
-/** While any bug is enabled, a node does not gossip its count. */
+/**
+ * A simulator for the toy protocol in which enabling any bug makes the nodes ignore calls, so that
+ * they do not gossip their count.
+ */
 export const buggyToyKernel: Kernel<ToyState, ToyMessage, ToyRequest> = createKernel(
   toyActor,
   post,
@@ -94,7 +98,7 @@ export function createToyWorld(more: Partial<WorldConfig> = {}): ToyWorld {
   });
 }
 
-/** An event without a time. */
+/** A simulator event without its `at` time. */
 export type ToyAction = ToyEvent extends infer E
   ? E extends ToyEvent
     ? Omit<E, 'at'>
@@ -109,7 +113,10 @@ export function applyActions(world: ToyWorld, ...actions: readonly ToyAction[]):
   );
 }
 
-/** Returns each automatic event with the world after it. */
+/**
+ * Runs the simulation until nothing more is scheduled, and returns each event with the world after
+ * it.
+ */
 export function playUntilIdle(
   world: ToyWorld,
   max = 10_000,

@@ -2,7 +2,10 @@
 // `captions.test.ts` finds each of these in a real run, so a check that a sentence is absent cannot
 // outlive its wording. This file imports nothing, because the browser tests load it too.
 
-/** Text in square brackets belongs to a pattern only if the test gives the values in it. */
+/**
+ * The wording of each kind of caption, with `{name}` as the placeholder for a value. Text in square
+ * brackets is optional: it becomes part of a pattern only if the test gives the values in it.
+ */
 const WORDINGS = {
   requestSent: '[{client} ]sends the request[ {value}]',
   requestResent: '[{client} ]has no reply, so it resends[ {value} to {server}]',
@@ -63,7 +66,10 @@ function toPattern(wording: string, values: Values): RegExp {
   return new RegExp(escapeText(required).replace(PLACEHOLDER, (_, name) => toSource(values[name])));
 }
 
-/** For example, `says.stillMajority({ servers: 'S1 and S3' })`. A value may be a pattern itself. */
+/**
+ * Functions that return a regular expression for each kind of caption, such as
+ * `says.stillMajority({ servers: 'S1 and S3' })`. A value may itself be a regular expression.
+ */
 export const says = Object.fromEntries(
   Object.entries(WORDINGS).map(([name, wording]) => [
     name,
@@ -71,7 +77,10 @@ export const says = Object.fromEntries(
   ]),
 ) as Record<keyof typeof WORDINGS, (values?: Values) => RegExp>;
 
-/** Each wording in full, with any text for its values. */
+/**
+ * Returns a regular expression for each caption wording, with its optional parts included and any
+ * text allowed for its values.
+ */
 export const listFullPatterns = (): RegExp[] =>
   Object.values(WORDINGS).map((wording) =>
     toPattern(wording, Object.fromEntries(listPlaceholders(wording).map((name) => [name, /.+/]))),
@@ -81,13 +90,16 @@ type Parts = readonly (string | RegExp)[];
 
 export const anyOf = (...parts: Parts): RegExp => new RegExp(parts.map(toSource).join('|'));
 
-/** Any text may stand between the parts. */
+/** Returns a regular expression that matches these parts in order, with any text between them. */
 export const inOrder = (...parts: Parts): RegExp => new RegExp(parts.map(toSource).join('.*'));
 
-/** The caption begins with these parts, one directly after the other. */
+/**
+ * Returns a regular expression for a caption that begins with these parts, one directly after the
+ * other.
+ */
 export const startsWith = (...parts: Parts): RegExp =>
   new RegExp(`^${parts.map(toSource).join('')}`);
 
-/** The caption is these parts and a full stop. */
+/** Returns a regular expression for a caption that consists only of these parts and a full stop. */
 export const wholeCaption = (...parts: Parts): RegExp =>
   new RegExp(`${startsWith(...parts).source}\\.$`);

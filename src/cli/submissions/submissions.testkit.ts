@@ -10,7 +10,10 @@ export const EXERCISE = 'public/scenarios/course/02-two-phases-exercise.json';
 export const fixture = (name: string): string => join('src/cli/submissions/fixtures', name);
 const readFixture = (name: string): string => readFileSync(fixture(name), 'utf8');
 
-/** One attempt that solves the exercise, in both forms. */
+/**
+ * A link to a student's attempt that solves the exercise. `RECORDING` is the same attempt as a
+ * file.
+ */
 export const LINK = readFixture('link.txt').trim();
 export const RECORDING = readFixture('export/Bo Park_102/attempt (1).json');
 export const HOMEWORK_LINK =
@@ -27,10 +30,13 @@ export const invalid = (text: string): object => ({
   message: expect.stringContaining(text),
 });
 
-/** Contents by path. A path that ends in a slash is a folder. */
+/** The contents of a set of files, keyed by path. A path that ends in a slash is a folder. */
 export type Files = Readonly<Record<string, string | Uint8Array>>;
 
-/** Writes the files to a folder that lasts until the end of the test. */
+/**
+ * Writes the files to a temporary folder and returns its path. The folder is deleted when the test
+ * ends.
+ */
 export function writeFolder(files: Files): string {
   const folder = mkdtempSync(join(tmpdir(), 'submissions-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -47,7 +53,11 @@ export function zip(files: Files, level: 0 | 1 = 1): Buffer {
   return Buffer.from(zipSync(Object.fromEntries(entries), { level }));
 }
 
-/** @param names relative to the folder with these files */
+/**
+ * Writes the files to a temporary folder, runs the `grade` command and returns its lines of JSON
+ * output.
+ * @param names the paths to grade, relative to that folder
+ */
 export async function grade(files: Files, ...names: string[]): Promise<Record<string, unknown>[]> {
   const folder = writeFolder(files);
   return (await runCliJson('grade', EXERCISE, ...names.map((name) => join(folder, name)))).lines;

@@ -46,7 +46,7 @@ function withMessage(state: State, message: Message): State {
   return { ...state, msgs: [...state.msgs, message] };
 }
 
-/** All successor states. */
+/** Returns all the states that can follow `state` in one step. */
 function next(state: State, ballots: readonly number[], mutant: Mutant | null): State[] {
   const asked = state.msgs.filter(({ type }) => type === '1a');
   const proposed = state.msgs.filter(({ type }) => type === '2a');
@@ -127,7 +127,7 @@ export function violatesAgreement({ msgs }: State): boolean {
   return VALUES.every(isChosen);
 }
 
-/** A random walk of at most this many steps. */
+/** Returns the states of a random walk through the model, with at most `steps` steps. */
 export function randomWalk(
   seed: number,
   mutant: Mutant | null,
@@ -147,9 +147,12 @@ export function randomWalk(
   return states;
 }
 
-// ---- as a file -------------------------------------------------------------------------------------------------------
+// ---- Writing a walk as an Apalache trace ----
 
-/** Apalache types its constants by their names. */
+/**
+ * Returns an acceptor's name in the trace. Apalache reads a constant's type from the `_OF_` suffix
+ * of its name.
+ */
 const nameOf = (acc: number) => `a${acc + 1}_OF_ACCEPTOR`;
 const valueOrNone = (value: string | null) => value ?? 'None';
 

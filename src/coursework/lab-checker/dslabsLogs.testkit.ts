@@ -23,7 +23,10 @@ export const outline = ({ violations, reasons }: RunVerdict): string =>
 export const logged = (direction: string, text: string): string =>
   `[FINEST ] [dslabs.framework.Node] Message${direction}(${text})`;
 
-/** Renames a field of one class, or of all if `owner` is empty. */
+/**
+ * Renames a field in the Java objects that a log prints, such as `slot` in `P2a(slot=1)`.
+ * @param owner the class whose field is renamed, or '' for all classes
+ */
 export function rename(text: string, owner: string, field: string, name = 'thing'): string {
   const classes: string[] = [];
   return text.replace(/(\w+)\(|\)|\b(\w+)=/g, (token, opened, found) => {

@@ -128,7 +128,8 @@ export function runDslabsSolution(seed: number, bug?: PlantedBug, turns = 70): s
         return;
       case 'P2a':
         if (isCurrent) store(server, message.slot, { ...message, isChosen: false });
-        // Its leader would take the answer to an old request for a vote.
+        // A reply carries the acceptor's current ballot. If that ballot's owner sent the stale
+        // request, it would mistake the reply for a vote, so it gets none.
         if (isCurrent || ballot.owner !== from)
           send(server, { type: 'P2b', ballot, slot: message.slot }, from);
         return;

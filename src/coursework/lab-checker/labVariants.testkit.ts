@@ -17,7 +17,10 @@ export const SAFE_VARIANTS = [
   'forgetting',
 ];
 
-/** These change how a run is written down, so they combine with bugs too. */
+/**
+ * The variants that change only how a run is written to the log. They can therefore be combined
+ * with bugs too.
+ */
 export const STYLES = [
   'peer-field-first',
   'lower-peer-wins',
@@ -30,7 +33,10 @@ export const STYLES = [
   'multi-paxos',
 ];
 
-/** These need 'multi-paxos'. */
+/**
+ * The variants in how a leader runs or logs phase 1. They apply only together with the
+ * 'multi-paxos' variant.
+ */
 export const LEADER_FORMS = [
   'all-votes',
   'slot-by-slot',
@@ -40,7 +46,10 @@ export const LEADER_FORMS = [
   'first-leader-skips-phase-1',
 ];
 
-/** In ascending order. The addresses compare as strings, and the hosts by their numbers. */
+/**
+ * The names that stand for the proposers in ballots, in ascending order, for each naming variant.
+ * The addresses compare as strings, and the host names by their numbers.
+ */
 const OWNERS = {
   'named-ballots': ['ann', 'bo', 'cy', 'dee', 'ed'],
   'address-ballots': [10, 11, 8, 9, 99].map((host) => `10.0.0.${host}:7001`),
@@ -48,14 +57,20 @@ const OWNERS = {
 };
 export const BALLOT_NAMES = Object.keys(OWNERS);
 
-/** A ballot is ten times its round, plus the rank of its proposer. */
+/**
+ * The number that means "no ballot". A real ballot is ten times its round, plus the rank of its
+ * proposer.
+ */
 const NONE = -1;
 const PROPOSERS = 3;
 const ATTEMPTS = 10;
 
 /**
- * Returns the log's files, whether some slot really had two values chosen or decided, and the lines
- * of a single file on which a promise hides a vote or a proposal departs from the textbook.
+ * Simulates a lab solution with the given variants, and returns:
+ * - `files`: its log files
+ * - `hasTwoValues`: whether some slot really had two values chosen or decided
+ * - `wrongLines`: the lines on which a promise hides a vote or a proposal departs from the
+ *   textbook, numbered as in a log that is a single file
  */
 export function playLab(variants, seed) {
   const is = (variant) => variants.includes(variant);
@@ -107,7 +122,10 @@ export function playLab(variants, seed) {
     events.push({ peer: peer.id, kind, isWrong, ...fields });
   }
 
-  /** Whether a correct proposer could have proposed this, after any of the promises so far. */
+  /**
+   * Whether a correct proposer could have made this proposal, given any majority of the promises so
+   * far.
+   */
   function isJustified({ slot, ballot, value }) {
     const i = slots.indexOf(slot);
     if (skipsPhase1(ballot) || peers.some(({ decided }) => decided.get(i) === value)) return true;
@@ -261,7 +279,10 @@ function writeFiles(events, size, is) {
   }
   const writeVote = (vote) => ({ ...vote, ballot: writeBallot(vote.ballot) });
 
-  /** The fields of each line of a leader's promise. */
+  /**
+   * Returns the fields of each log line for one Multi-Paxos promise. Some variants split a promise
+   * over several lines.
+   */
   function writePromise(votes, older, collected) {
     const highest = votes.map((vote, i) => ({ i, vote })).filter(({ i }) => !collected.includes(i));
     // The highest vote is neither always the first nor always the last.

@@ -21,7 +21,10 @@ const CLASSES: Readonly<Record<string, string>> = {
   decision: 'Decision',
 };
 
-/** DSLabs uses these names, even with per-slot promises. */
+/**
+ * The class name of each kind of message in a DSLabs log. DSLabs solutions use the names from PMMC,
+ * even if their promises are per slot.
+ */
 const OF_PMMC: Readonly<Record<string, string>> = {
   ...CLASSES,
   prepare: 'P1a',
@@ -30,11 +33,18 @@ const OF_PMMC: Readonly<Record<string, string>> = {
   accepted: 'P2b',
 };
 
-/** A PMMC acceptor replies with its current ballot, whatever the request's was. */
+/**
+ * Returns the ballot to print for a message, as its round and its owner. A rejection prints the
+ * promised ballot, because a PMMC acceptor replies with its current ballot, whatever the request's
+ * ballot was.
+ */
 const ballotIn = ({ ballot, promised }: Line) => String(promised ?? ballot ?? '0.S1').split('.S');
 const server = (name: unknown) => `server${String(name).slice(1)}`;
 const number = (name: unknown) => Number(String(name).slice(1)) - 1;
-/** Messages to self are function calls in students' code. */
+/**
+ * Whether a log line is a Paxos message between two different servers. In students' code, a
+ * server's message to itself is a function call.
+ */
 export const isNetworkMessage = ({ kind, from, to }: Line) =>
   from !== to && CLASSES[String(kind)] !== undefined;
 
@@ -51,7 +61,10 @@ const ofJava = (ballot: string) =>
   `Ballot(address=server${ballot.split('.S')[1]}, num=${ballot.split('.S')[0]})`;
 const ofGo = (ballot: string) => `{Num:${ballot.split('.S')[0]} Id:${ballot.split('.S')[1]}}`;
 
-/** A per-instance promise reports its latest vote; one for all slots reports a map. */
+/**
+ * Prints the votes in a promise as Go struct fields. A promise for one instance reports its latest
+ * vote, and a promise for all slots reports a map.
+ */
 function votedInGo(line: Line): string {
   const votes = votesIn(line);
   if (line.votes)
@@ -109,12 +122,17 @@ function inGo(line: Line, printed: string): string {
   return `2024/01/02 10:00:00 ${ends} ${printed}`;
 }
 
-/** Returns one file, or one per server. */
+/**
+ * Splits a log's text into the files that the format `form` uses: a single file, or one per server.
+ */
 export function toLogFiles(form: string, text: string): readonly TextFile[] {
   return form === FILE_PER_SERVER_FORMAT ? filesOfEach(text) : [{ name: form, text }];
 }
 
-/** Other servers' lines are left blank to preserve line numbers. */
+/**
+ * Splits a log of JSON lines into one file per server. In each file, the other servers' lines are
+ * left blank to preserve line numbers.
+ */
 function filesOfEach(text: string): TextFile[] {
   const rows = text.split('\n');
   const peerIn = (row: string) => /"peer":"(S\d)"/.exec(row)?.[1];

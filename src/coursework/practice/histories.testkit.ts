@@ -11,7 +11,12 @@ interface World {
 export const highestOf = (votes: VoteTable, set: readonly number[]) =>
   set.map((i) => votes[i]).reduce((a, b) => ((b?.ballot ?? 0) > (a?.ballot ?? 0) ? b : a));
 
-/** All histories, with their full votes, majorities of any size and a value that is not in the table. */
+/**
+ * Enumerates the Paxos histories that could have produced a table of the acceptors' latest votes.
+ * It tries majorities of every size, every set of voters, and also a value that is not in the
+ * table. `stuckAt` is the first ballot that no history can get past, or null if the table is
+ * possible.
+ */
 export function enumerate(table: VoteTable): { worlds: World[]; stuckAt: number | null } {
   const sets = getSubsets(range(table.length));
   const majorities = sets.filter((set) => 2 * set.length > table.length);

@@ -1,15 +1,22 @@
 /**
- * Every table that Paxos reaches when single messages are delivered in any order, lost or repeated.
- * It shares no code with the solver or the simulator, and does not assume that ballots run in order.
+ * Returns every table of the acceptors' latest votes that Paxos can reach when messages are
+ * reordered, lost or duplicated. The search shares no code with the solver or the simulator, and
+ * does not assume that ballots run in order.
  */
 export function searchMessages(size: number, ballots: number, values: string[]): Set<string> {
   interface State {
     promised: number[];
-    /** 0 for no vote. */
+    /** The ballot of each acceptor's latest vote, or 0 if it has not voted. */
     voted: number[];
-    /** By ballot: the value of its accept, once sent. */
+    /**
+     * The value in each ballot's accept message, indexed by ballot. It is null until that message
+     * is sent.
+     */
     accepts: (string | null)[];
-    /** By ballot and acceptor: the ballot of the vote in its promise, or -1 before it is sent. */
+    /**
+     * The ballot of the vote that each promise reports, indexed by the promised ballot and then by
+     * acceptor. It is -1 until the promise is sent.
+     */
     promises: number[][];
   }
   const acceptors = [...Array(size).keys()];

@@ -44,14 +44,20 @@ export function findShiVizErrors(log: Log): string[] {
   ];
 }
 
-/** A host's own clock entry starts at 1 and increases by 1. */
+/**
+ * Returns an error message if a host's own entry in its vector clocks does not start at 1 and
+ * increase by 1 with each event.
+ */
 function stepsOf(host: string, events: Log): string[] {
   const times = events.map(({ clock }) => clock.get(host) ?? 0).sort((a, b) => a - b);
   const wrong = times.findIndex((time, i) => time !== i + 1);
   return wrong < 0 ? [] : [`event ${wrong + 1} of ${host} has time ${times[wrong]}`];
 }
 
-/** Every other entry names an event of a known host. */
+/**
+ * Returns an error message for each entry in an event's vector clock that names an unknown host, or
+ * a time that its host never reached.
+ */
 function strangersIn({ event, clock }: LoggedEvent, byHost: ReadonlyMap<string, Log>): string[] {
   return [...clock].flatMap(([host, time]) => {
     const count = byHost.get(host)?.length;
@@ -60,7 +66,10 @@ function strangersIn({ event, clock }: LoggedEvent, byHost: ReadonlyMap<string, 
   });
 }
 
-/** Causality must be transitive. */
+/**
+ * Returns an error message wherever an event's vector clock breaks transitivity. If the clock
+ * includes another host's event, it must also include everything in that event's clock.
+ */
 function intransitive(
   { event, host, clock }: LoggedEvent,
   byHost: ReadonlyMap<string, Log>,
@@ -73,7 +82,7 @@ function intransitive(
   });
 }
 
-/** Whether one happened before the other, as ShiViz draws it. */
+/** Whether event `a` happened before event `b`, according to their vector clocks. */
 export function happenedBefore(a: LoggedEvent, b: LoggedEvent): boolean {
   return a !== b && [...a.clock].every(([host, time]) => (b.clock.get(host) ?? 0) >= time);
 }

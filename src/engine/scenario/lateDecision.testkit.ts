@@ -1,22 +1,30 @@
 // A decision reaches a leader via a lower ballot while its own ballot proposes another value for
 // the slot. Delivery is manual, messages to self go over the network, and some are delayed.
 
-/** The roles of the nine servers. The first three have ballots in increasing order. */
+/**
+ * The part that each of the nine servers plays in the script. `late`, `preempted` and `winner` have
+ * ballots in increasing order.
+ */
 export interface LateDecisionRoles {
   /**
-   * Its last promise comes from a server that knows the decision. It then leads and informs the
-   * next.
+   * The server with the lowest ballot. Its last promise comes from a server that already knows the
+   * decision. It then leads, and passes the decision to `preempted`.
    */
   readonly late: number;
-  /** Leads and proposes W, then learns that V is decided. */
+  /** The server that leads and proposes W, and then learns that V is decided. */
   readonly preempted: number;
-  /** Leads and gets V chosen. */
+  /** The server that leads with the highest ballot and gets V chosen. */
   readonly winner: number;
-  /** Form a majority with the winner, and promise all three ballots in turn. */
+  /**
+   * The servers that form a majority together with `winner`. They promise the three ballots in
+   * turn.
+   */
   readonly majority: readonly number[];
-  /** Learns the decision from the winner. Its acceptor has promised nothing. */
+  /**
+   * The server that learns the decision from `winner`, while its own acceptor has promised nothing.
+   */
   readonly taught: number;
-  /** Hears only from the preempted leader, and votes for it. */
+  /** The server that hears only from the `preempted` leader, and votes for its proposal. */
   readonly misled: number;
 }
 
@@ -42,7 +50,10 @@ const propose = (server: number, value: string) => ({ propose: { peer: peer(serv
 
 const runs = (server: number) => [fire(server, 'heartbeatCheck'), fire(server, 'heartbeatCheck')];
 
-/** A request and its reply, for this server's ballot. */
+/**
+ * Returns the script steps that deliver a request with `owner`'s ballot to each of `others`, and
+ * then that server's reply.
+ */
 const exchange = (owner: number, ask: string, answer: string, others: readonly number[]) =>
   others.flatMap((other) => [
     { deliver: { kind: ask, ballot: `1.S${owner}`, to: peer(other) } },
@@ -53,7 +64,10 @@ const deliverStep = (owner: number, kind: string, to: number) => ({
   deliver: { kind, ballot: `1.S${owner}`, to: peer(to) },
 });
 
-/** @returns the setup steps, and those in which the preempted leader announces the slot */
+/**
+ * Returns the script's steps in two parts. `before` ends when the preempted leader learns the
+ * decision. In `after`, that leader announces the slot to the `misled` server.
+ */
 export function createLateDecisionScript({
   late,
   preempted,

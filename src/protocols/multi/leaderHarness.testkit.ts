@@ -36,12 +36,15 @@ interface ReplyOf {
   readonly beat?: number;
 }
 
-/** The leader role of one server, S1 by default. The test plays the other roles and servers. */
+/**
+ * Runs the Multi-Paxos leader role of one server, S1 by default, in isolation. The test plays the
+ * other roles and servers.
+ */
 export class LeaderHarness {
   state: LeaderState;
   effects: readonly Effect<MultiRoleMessage>[] = [];
   private readonly role: LeaderRole;
-  /** The local learner's log. */
+  /** The log of the learner on the same server as the leader. */
   private log: LearnerContext = { decided: log(), executed: 0, cleared: 0 };
 
   constructor(
@@ -66,7 +69,9 @@ export class LeaderHarness {
     this.state = this.role.initial(createLeaderContext(self, everybody, timers, all));
   }
 
-  /** Sets the local learner's log. */
+  /**
+   * Sets the log of the learner on the leader's own server, which the leader reads with each event.
+   */
   knows(decided: string, executed = 0, cleared = 0): this {
     this.log = { decided: log(decided), executed, cleared };
     return this;
@@ -78,15 +83,21 @@ export class LeaderHarness {
   beat = () => this.take({ type: 'HEARTBEAT_DUE' });
   clear = (bound: number) => this.take({ type: 'CLEAR', bound });
   propose = (value: string) => this.take({ type: 'PROPOSE', value });
-  /** A clerk's request. */
+  /** Asks the leader to propose a value that comes from a client's request. */
   request = (value: string) => this.take({ type: 'PROPOSE', value, isRequest: true });
 
-  /** Any message from this server whose highest ballot is `number`. */
+  /**
+   * Notifies the leader of a message, of any kind, from the server `from` whose highest ballot is
+   * `number`.
+   */
   seen(from: Address, number: string): this {
     return this.take({ type: 'SEEN', from, ballot: ballot(number) });
   }
 
-  /** A P1B; by default an empty promise for the current ballot. */
+  /**
+   * Delivers a P1B to the leader. By default it is a promise of the current ballot that reports no
+   * votes.
+   */
   p1b(from: Address, overrides: PromiseOf = {}): this {
     const asked = overrides.ballot ?? this.ballot;
     return this.take({
@@ -102,7 +113,7 @@ export class LeaderHarness {
     });
   }
 
-  /** A P2B; by default a vote in the current ballot. */
+  /** Delivers a P2B to the leader. By default it is a vote in the current ballot. */
   p2b(from: Address, slot: number, overrides: VoteOf = {}): this {
     const asked = overrides.ballot ?? this.ballot;
     return this.take({
@@ -117,7 +128,7 @@ export class LeaderHarness {
     });
   }
 
-  /** A heartbeat reply; by default in the current ballot. */
+  /** Delivers a heartbeat reply to the leader. By default it is for the current ballot. */
   reply(from: Address, executed: number, overrides: ReplyOf = {}): this {
     const asked = overrides.ballot ?? this.ballot;
     return this.take({
@@ -132,12 +143,15 @@ export class LeaderHarness {
     });
   }
 
-  /** Times out until phase 1 starts. */
+  /** Fires the heartbeat check twice, so that the server starts phase 1. */
   campaign(): this {
     return this.check().check();
   }
 
-  /** Campaigns and gets empty promises from a majority of the lowest servers. */
+  /**
+   * Makes the server the leader. It starts an election and gets promises without votes from the
+   * lowest-numbered servers, until it has a majority.
+   */
   lead(): this {
     while (this.phase === 'following') this.check();
     for (let from = 1; this.phase === 'electing'; from++) this.p1b(from);
@@ -148,17 +162,20 @@ export class LeaderHarness {
     return this.state.value;
   }
 
-  /** Its own latest ballot. */
+  /** The server's own latest ballot, as text. */
   get ballot(): string {
     return formatBallot(this.state.context.ballot);
   }
 
-  /** The ballot of the presumed leader. */
+  /** The ballot of the server that this one believes to be the leader, as text. */
   get follows(): string {
     return formatBallot(this.state.context.seen);
   }
 
-  /** "1=a by S1 S2", for every slot with a proposal. */
+  /**
+   * The leader's proposals as text. Each has its slot, its value and its voters, such as "1=a S1
+   * S2".
+   */
   get proposals(): string {
     return showSlots(this.state.context.proposals, ({ value, votes: by }) =>
       [value, ...by.map((server) => `S${server}`)].join(' '),

@@ -13,7 +13,8 @@ import { type PmmcSettings, RETRY_TIMER } from './settings.ts';
 // Helpers for PMMC tests.
 
 /**
- * 2 replicas, 2 leaders and 3 acceptors on separate servers: the minimum that survives one crash.
+ * Settings that put 2 replicas, 2 leaders and 3 acceptors on separate servers. That is the minimum
+ * that survives one crash.
  */
 export const SEPARATE_ROLES = {
   roles: { replicas: [1, 2], leaders: [3, 4], acceptors: [5, 6, 7] },
@@ -27,11 +28,17 @@ export function showSlots<T>(map: IntMap<T> | undefined, show: (held: T) => stri
 
 type Envelope = TestEnvelope<PmmcMessage>;
 
-/** PMMC servers without a key/value service. Their startup messages are in flight. */
+/**
+ * A test cluster of PMMC servers without a key/value service. In a new cluster, the servers'
+ * startup messages are still in flight.
+ */
 export class PmmcTestCluster extends TestNetwork<PmmcServer, PmmcMessage, PmmcCall> {
   private readonly size: number;
 
-  /** @param wrong the ids of the enabled bugs */
+  /**
+   * Creates a cluster of `servers` servers.
+   * @param wrong the ids of the enabled bugs
+   */
   constructor(
     servers: number,
     settings: Partial<PmmcSettings> = {},
@@ -55,14 +62,17 @@ export class PmmcTestCluster extends TestNetwork<PmmcServer, PmmcMessage, PmmcCa
     return this.propose(replica, encodeReconfiguration({ acceptors }));
   }
 
-  /** Delivers the oldest messages of these kinds from one server to another, one of each. */
+  /** Delivers to each server in `to` the oldest message of this kind that `from` has sent it. */
   pass(kind: PmmcMessageKind, from: Address, ...to: Address[]): this {
     for (const one of to)
       this.deliver(this.take((envelope) => matchesMessage(envelope, kind, from, one)));
     return this;
   }
 
-  /** Delivers a request and its reply for each of these servers. */
+  /**
+   * Delivers a P1A or P2A from the server `from` to each of these acceptors, and then that
+   * acceptor's reply.
+   */
   ask(question: 'p1a' | 'p2a', from: Address, ...acceptors: Address[]): this {
     const answer = question === 'p1a' ? 'p1b' : 'p2b';
     for (const one of acceptors) this.pass(question, from, one).pass(answer, one, from);
@@ -85,18 +95,21 @@ export class PmmcTestCluster extends TestNetwork<PmmcServer, PmmcMessage, PmmcCa
     return this;
   }
 
-  /** "active 0.S3". */
+  /** Returns the state and ballot of a server's leader role as text, such as "active 0.S3". */
   leader(server: Address): string {
     const { leader } = this.state(server);
     return leader ? `${leader.value} ${formatBallot(leader.context.ballot)}` : 'none';
   }
 
-  /** A leader's proposals: "1=a 2=b". */
+  /**
+   * Returns a leader's proposals as text, such as "1=a 2=b" for the values a and b in slots 1 and
+   * 2.
+   */
   proposals(server: Address): string {
     return showSlots(this.state(server).leader?.context.proposals, ({ value }) => value);
   }
 
-  /** "0.S3 slot 1 a, waits for S6 S7". */
+  /** Describes each of a server's commanders, such as "0.S3 slot 1 a, waits for S6 S7". */
   commanders(server: Address): string[] {
     return this.state(server).commanders.map(({ context: { ballot, slot, value, waitfor } }) => {
       const silent = waitfor.map((acceptor) => `S${acceptor}`).join(' ');
@@ -104,7 +117,10 @@ export class PmmcTestCluster extends TestNetwork<PmmcServer, PmmcMessage, PmmcCa
     });
   }
 
-  /** "1=0.S3:a". */
+  /**
+   * Returns an acceptor's votes as text, such as "1=0.S3:a" for the value a at ballot 0.S3 in slot
+   * 1.
+   */
   accepted(server: Address): string {
     return showSlots(
       this.state(server).acceptor?.context.accepted,
@@ -112,7 +128,7 @@ export class PmmcTestCluster extends TestNetwork<PmmcServer, PmmcMessage, PmmcCa
     );
   }
 
-  /** The commands a replica has performed: "a b". */
+  /** Returns the commands that a replica has performed as text, such as "a b". */
   performed(server: Address): string {
     const { decisions, slotOut = 1 } = this.state(server).replica?.context ?? {};
     const values: Value[] = [];
@@ -120,14 +136,17 @@ export class PmmcTestCluster extends TestNetwork<PmmcServer, PmmcMessage, PmmcCa
     return values.join(' ');
   }
 
-  /** "in 4 out 1 waiting d e". */
+  /**
+   * Returns a replica's `slotIn`, `slotOut` and queued requests as text, such as "in 4 out 1
+   * waiting d e".
+   */
   slots(server: Address): string {
     const { slotIn = 0, slotOut = 0, requests = [] } = this.state(server).replica?.context ?? {};
     const waiting = requests.length > 0 ? ` waiting ${requests.join(' ')}` : '';
     return `in ${slotIn} out ${slotOut}${waiting}`;
   }
 
-  /** Kinds and receivers of what the latest handler sent: "propose S3". */
+  /** The kind and receiver of each message that the latest handler sent, such as "propose S3". */
   get said(): string[] {
     return this.effects.flatMap((effect) =>
       effect.type === 'send' ? [`${effect.message.kind} S${effect.to}`] : [],

@@ -26,7 +26,10 @@ import { createLessonFixture } from '../engine/session/lessonPlayer.testkit.ts';
 
 const FRUITS = ['pear', 'plum', 'fig', 'lime', 'kiwi'];
 
-/** A run in the sandbox that notes each new caption and hold-up line. */
+/**
+ * Opens a run in the sandbox and returns functions that drive it. After each move, it passes the
+ * caption to `note`, and also the line that says what is holding up the cluster.
+ */
 function openNotedRun({ protocol, pick, note, words }, options = {}) {
   const peers = pick([3, 3, 3, 3, 5, 5, 4]);
   const run = openRun({ protocol, peers, clerks: pick([1, 1, 2]), ...options });
@@ -111,7 +114,10 @@ function openNotedRun({ protocol, pick, note, words }, options = {}) {
   ];
   const all = [...common, ...common, ...rare];
 
-  /** Takes turns at a request or one of the actions, each followed by `advance`. */
+  /**
+   * Plays `turns` random turns. Each sends a request, performs one of `actions` or repairs the
+   * faults, and then calls `advance`.
+   */
   function wander(turns, actions, advance) {
     for (let left = turns; left > 0; left--) {
       if (pick(5) < 3) request();
@@ -125,7 +131,7 @@ function openNotedRun({ protocol, pick, note, words }, options = {}) {
   return { ...run, ...moves, world, look, faults, common, all };
 }
 
-/** The settings that bring rules of their own. */
+/** For each protocol, the settings that enable extra rules, and so extra captions. */
 const SETTINGS = {
   basic: [{ announce: 'once' }, { tellDone: 'all' }],
   multi: [{ preemption: 'pre-vote' }, { preemption: 'backoff' }, { sync: 'logs' }],
@@ -154,7 +160,10 @@ function playNetworkGame({ session, state, look }, pick) {
   }
 }
 
-/** Drops a message or crashes a server on a random slide, and steps to the what-if's end. */
+/**
+ * Opens a random slide of a lesson, and drops a message or crashes a server there. It then steps
+ * through the resulting branch (a what-if) to its end, and records each caption.
+ */
 function playWhatIf(scenario, { pick, note, words }) {
   const { session, state, telling } = createLessonFixture(scenario);
   session.updatePreferences({ words });
@@ -180,9 +189,15 @@ const listLessons = (protocol) =>
     ({ cluster, challenge }) => cluster.protocol === protocol && !challenge,
   );
 
-/** Each plays one kind of use. `open(options)` gives it a new run in the sandbox. */
+/**
+ * Functions that each imitate one way of using the page, so that its captions can be collected.
+ * Their argument `open(options)` opens a new run in the sandbox.
+ */
 const GENERATORS = {
-  /** A few requests, and one or two clicks that drop a message or crash a server. */
+  /**
+   * Imitates a first visit: a few requests, and one or two clicks that drop a message or crash a
+   * server.
+   */
   firstVisit(open, { pick }) {
     const run = open();
     const finish = pick([() => run.byPhase(20), run.play]);
@@ -310,7 +325,10 @@ const GENERATORS = {
   },
 };
 
-/** Plays each generator in each protocol. Returns every text that was shown, with the place where it first was. */
+/**
+ * Plays each kind of generated run in each protocol, and returns a map from every caption shown to
+ * the run and event where it first appeared.
+ */
 export function collectCaptions(seed, words = 'papers') {
   const captions = new Map();
   for (const protocol of ['basic', 'multi', 'pmmc'])

@@ -1,15 +1,22 @@
 const listOf = (item) => new RegExp(`${item}(?:(?:, | and | or | to (?=#)|–)${item})+`, 'g');
 
-/** An operation, a reconfiguration or a no-op, in the quotes or with the article that a sentence must give it. */
+/**
+ * Matches a value in a caption that is an operation, a reconfiguration or a no-op, including the
+ * quotes or the article that a sentence must give it.
+ */
 const VALUE = /“(?:get|use) [^”]+”|\b[a-z]+\+?=\w+|\b(?:[Tt]he|[Aa]) no-op\b(?! fill| is an)/g;
 
-/** A fruit, or a word or letter as the lessons use them. "A" is a value only where no noun follows it. */
+/**
+ * Matches a value in a caption that is a plain word or letter, such as "apple" or "x". "A" counts
+ * as a value only where no noun follows it.
+ */
 const WORD_VALUE =
   /\b(?:apple|banana|cherry|date|pear|plum|fig|lime|kiwi|grape|lemon|mango|commit|abort)\b|(?<![<\w])(?:[B-Zb-z](?![\w’>-])(?<!’s)|[Aa](?=[.,:]| (?:is|was|at|in|and|from|chosen|to|instead|fills|lost|could|so)\b))/g;
 
 /**
- * A caption with placeholders for its names, values and numbers: <S> is a server, <SS> several, <C> a client, <V> a
- * value, <B> a ballot, <R> a Get's result and # a number. Singular and plural stay apart, since verbs depend on them.
+ * Returns a caption's shape: the caption with placeholders for its names, values and numbers. <S>
+ * is a server, <SS> several servers, <C> a client, <V> a value, <B> a ballot, <R> a Get's result
+ * and # a number. Singular and plural have different placeholders, since verbs depend on them.
  */
 export function toShape(caption) {
   return caption

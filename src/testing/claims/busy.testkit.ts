@@ -1,4 +1,5 @@
-// Checks the sentences that last through a request of Keep sending, or through a long catch-up, against the raw run.
+// Checks the captions that stay on screen for a whole request under *Keep sending*, or for a long
+// catch-up, against the run's raw data.
 
 import { range } from 'd3-array';
 import { getSlotFacts } from '#protocols/api/historyVariables';
@@ -35,7 +36,10 @@ function holdsUpCollection(run, server) {
   return !reachesMajority(run, server) && isKept;
 }
 
-/** Multi-Paxos sends no decision, so a lost accept is also missed if its slot is decided after the repair. */
+/**
+ * Counts the slots whose accept to the server was lost before the repair, but which were decided
+ * only after it. Multi-Paxos sends no decision message, so the server has missed those slots too.
+ */
 function countLateMisses(run, server, repairedAt) {
   if (run.snapshot.protocol !== 'multi') return 0;
   const lostSlots = run.trace.messages
@@ -50,7 +54,11 @@ function countLateMisses(run, server, repairedAt) {
   ).length;
 }
 
-/** It lacked that many slots at a repair or, if lost messages have left it behind, a moment ago. */
+/**
+ * Whether the server was missing `count` decided slots, or any if there is no count, at a restart
+ * or a change of partition. On a lossy network, the moment just before the current event also
+ * counts.
+ */
 const hasMissed = (run, server, count) =>
   run.actions
     .filter(({ event }) => ['restart', 'heal', 'partition'].includes(event.type))
@@ -77,7 +85,10 @@ function hasNotPromisedLeader(run, server) {
   );
 }
 
-/** What a clause says of each server that it begins with. */
+/**
+ * The predicates that a caption may state of one or more servers, such as "is down". Each is a
+ * regular expression with a check that must hold for every server named.
+ */
 const SERVER_CLAIMS = [
   ['(?:is|are) down', (run, server) => !isUp(run, server)],
   ['(?:is|are) cut off', (run, server) => isUp(run, server) && !reachesMajority(run, server)],
@@ -116,7 +127,10 @@ const CLAIMS = [
   ]),
 ];
 
-/** Says of each clause if it is false, or if no claim covers it. */
+/**
+ * Splits a caption into clauses, and returns an error message for each clause that is false of the
+ * run or that has no check.
+ */
 export const findFalseLastingClauses = (caption, run) =>
   caption
     .slice(0, -1)

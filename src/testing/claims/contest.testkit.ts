@@ -2,14 +2,17 @@ import { getAdoptedBallot } from '#engine/narration/facts/valueRoute';
 import { compareBallots, formatBallot } from '#protocols/shared/ballot';
 import { formatValue } from '#protocols/shared/ruleText';
 
-// What must be true of a run, as `observeRun` sees it, for a sentence about competing ballots.
-// These read the history variables and the servers' own explanations, never `findContest`.
+// Checks sentences about competing ballots against a run, as `observeRun` returns it. The checks
+// read the history variables and the servers' own explanations, and never `findContest`.
 
 const isVote = (vote, value, ballot) =>
   formatValue(vote.value) === value && formatBallot(vote.ballot) === ballot;
 const has = (votes, value) => votes.some((vote) => formatValue(vote.value) === value);
 
-/** The ballots from which a server said that it adopted a value, as it sent each accept for it. */
+/**
+ * For each accept that the server sent for this value, returns the ballot of the vote from which it
+ * said it had adopted the value, or null if it named none.
+ */
 function listOrigins(run, server, value) {
   return run.messages
     .filter(
@@ -18,7 +21,10 @@ function listOrigins(run, server, value) {
     .map(({ sentEventIndex, slots }) => getStatedOrigin(run.record, sentEventIndex, slots[0]));
 }
 
-/** Null if the server gave no earlier vote as its reason. */
+/**
+ * Returns the ballot of the earlier vote from which a server said, in this event, that it adopted
+ * the slot's value. Returns null if the server gave no earlier vote as its reason.
+ */
 export function getStatedOrigin(record, eventIndex, slot) {
   const [origin] = record
     .recordAt(eventIndex)
@@ -38,7 +44,11 @@ export function beats(run, value, origin, loser, lower) {
 const listRequests = (run, server, category) =>
   run.messages.filter((one) => one.from === Number(server) && one.category === category);
 
-/** The first promises to reach the proposer of the choosing ballot, which are those that it counted, report no vote for the value. */
+/**
+ * Whether `value` was proposed in a slot that `server` won, but none of the promises that the
+ * server counted reported a vote for it. The counted promises are the first ones to arrive for the
+ * winning ballot.
+ */
 export function wasNotReported(run, value, server) {
   return run.slots.some(({ slot, chosen: [choice], asked }) => {
     if (choice?.ballot.server !== Number(server) || !has(asked, value)) return false;

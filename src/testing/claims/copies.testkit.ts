@@ -1,11 +1,15 @@
-// The outcomes on a message that arrived more than once, and what must be true of the run.
+// Captions about a message that arrived more than once, each with a check of what must be true of
+// the run.
 
 import { group } from 'd3-array';
 import { formatAddress } from '#simulator/address';
 
 const RECEIPT = 'NODE received NODE’s (.+?) (twice|\\d+ times)';
 
-/** For each message that fits the words, its arrivals. */
+/**
+ * Finds the messages that fit a caption's words: the receiver, the sender, the message's name and
+ * how many times it arrived. Returns the received copies of each.
+ */
 function listArrivals(run, receiver, sender, noun, times) {
   const arrived = run.messages.filter(
     ({ from, to, fate, endEventIndex, name, category }) =>

@@ -1,10 +1,13 @@
-/* What a caption has to cite, judged from its words alone. */
+/* Checks which messages a caption must cite as its evidence, judging from its words alone. */
 
 import { describeMessage } from '#protocols/registry/presenters';
 import { formatBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
 
-/** The named groups of a wording, like the fields beside it, must be true of one cited message. */
+/**
+ * Patterns of captions, each with the message that such a caption must cite as evidence. One cited
+ * message must match both the pattern's named groups and the fields beside the pattern.
+ */
 const WORDINGS = [
   [/(?<from>C\d) (?:sends the request|has no reply)/, { category: 'request' }],
   [/^(?<from>C\d) retried, and (?<to>S\d)/, { category: 'request', routine: 'retry' }],

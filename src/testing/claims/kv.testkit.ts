@@ -9,7 +9,10 @@ import {
 import { isValueShownAs, type ObservedEvent } from './observedEvent.testkit.ts';
 import type { ClaimPhrase, PlaceholderValues, SentenceClaim } from './phrases.testkit.ts';
 
-/** The executed entry with its clerk, or any other text unchanged. */
+/**
+ * The two ways in which a caption can name an applied log entry: as a client's request, or as a
+ * plain value. Each comes with a check that the entry is chosen.
+ */
 const ENTRY: readonly ClaimPhrase[] = [
   [
     '{from}’s request {value}.',
@@ -20,7 +23,7 @@ const ENTRY: readonly ClaimPhrase[] = [
   ['{value}.', (seen, { n, value }) => seen.isChosen(n, value)],
 ];
 
-/** This server has heard nothing of the instance. */
+/** Whether the server knew of no activity in instance `n` before the event. */
 function isFree({ peerBefore }: ObservedEvent, n: number): boolean {
   const { acceptor, learner, proposer } = getOrCreateInstance(peerBefore, n);
   const { promised, vote } = acceptor.context;
@@ -30,7 +33,10 @@ function isFree({ peerBefore }: ObservedEvent, n: number): boolean {
   );
 }
 
-/** The claims made by each description of a clerk or replica rule. */
+/**
+ * For each rule of the key/value clients and replicas, the phrases that its caption may use, each
+ * with a check that the phrase is true of the event.
+ */
 export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'clerk.call': [
     [
@@ -252,7 +258,7 @@ const isCall = (
 ): operation is KvOperation =>
   operation != null && isValueShownAs(encodeOperation(operation), written);
 
-/** The clerk now contacts exactly these servers. */
+/** Whether the client sent its request to exactly these servers in this event. */
 function asksOnly(seen: ObservedEvent, servers: readonly number[]): boolean {
   const asked = seen.outcome.posted.flatMap(({ wire: envelope }) =>
     envelope.message.kind === 'request' ? [envelope.to] : [],
@@ -272,7 +278,7 @@ function isOutstanding(
   );
 }
 
-/** The clerk's call that returned in this event. */
+/** Returns the client's call that completed in this event. */
 const returned = ({ before, after, node }: ObservedEvent) =>
   after.facts.calls.find(
     (call, i) =>
@@ -291,7 +297,10 @@ const ownAt = ({ peer }: ObservedEvent, n: number) =>
 const wasApplied = ({ applied, appliedBefore }: ObservedEvent, n: number) =>
   appliedBefore < n && n <= applied;
 
-/** The operation in the received request. */
+/**
+ * Returns the operation in the request that this event delivered, or null if it delivered no
+ * request.
+ */
 const requested = ({ received }: ObservedEvent) =>
   received?.kind === 'request' ? received.operation : null;
 

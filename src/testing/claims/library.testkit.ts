@@ -5,8 +5,8 @@ import { range } from 'd3-array';
 import { listSlots } from './slots.testkit.ts';
 
 /**
- * Follows the steps of a run with correct servers and intact disks. Returns what the lab says that
- * each server's calls must return after them.
+ * Computes what the MIT lab says that each server's Status, Min and Max must return after these
+ * steps. It assumes correct servers and intact disks.
  */
 export function followLibrary(steps, serverCount) {
   const servers = range(1, serverCount + 1);
@@ -69,7 +69,10 @@ export function followLibrary(steps, serverCount) {
 
 const follow = (run, steps = run.steps) => followLibrary(steps, run.world.nodes.length);
 
-/** The latest call of Start or Done, with the library just before and just after it. */
+/**
+ * Returns the run's latest call of Start or Done, with the lab's expected Status, Min and Max just
+ * before and just after that call.
+ */
 function findCall(run) {
   const index = run.steps.findLastIndex(({ event }) => event.type === 'call');
   const { event, posted } = run.steps[index];
@@ -84,12 +87,18 @@ function findCall(run) {
 
 const toNumberOrText = (part) => (/^\d+$/.test(part) ? Number(part) : part);
 
-/** Makes the claim of a sentence about the latest call. Its check takes that call, and then the sentence's numbers and values. */
+/**
+ * Creates the check for a sentence about the latest call of Start or Done. `check` receives that
+ * call, followed by the numbers and values in the sentence.
+ */
 const ofCall =
   (check) =>
   (run, ...parts) =>
     check(findCall(run), ...parts.map(toNumberOrText));
-/** Makes the claim of a sentence about the library now. Its check takes the run last. */
+/**
+ * Creates the check for a sentence about the current state of the Paxos library. `check` receives
+ * the expected state, then the numbers and values in the sentence, and then the run.
+ */
 const ofRun =
   (check) =>
   (run, ...parts) =>

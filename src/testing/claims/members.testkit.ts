@@ -4,8 +4,8 @@ import { decodeReconfiguration } from '#protocols/shared/reconfiguration';
 const toAddress = (name) => Number(name.slice(1));
 
 /**
- * The acceptors and the possible leaders of a slot, worked out from the chosen values alone. By
- * default the slot is the first in which nothing is chosen.
+ * Returns the acceptors and the possible leaders of a slot, computed from the chosen values alone.
+ * By default the slot is the first in which nothing is chosen.
  */
 export function getMembers({ record, facts, world }, slot?) {
   const { protocol, roles, window } = record.getCurrentRun().run.scenario.cluster;

@@ -12,8 +12,9 @@ import { isMajority } from './members.testkit.ts';
 import { LOST_SLOT_CLAIM, listSlots } from './slots.testkit.ts';
 import { checkClaims } from './verdicts.testkit.ts';
 
-// What must be true at a stop for each clause of a milestone's caption. `run` is what `observeRun`
-// returns, with `sent`: the messages of the milestone's own events.
+// Checks each clause of the caption for a milestone (an important event, such as a value being
+// chosen) where playback pauses. `run` is what `observeRun` returns, plus `sent`: the messages that
+// the milestone's own events sent.
 
 const has = (entries, value) => entries.some((one) => formatValue(one.value) === value);
 const findSent = (run, server, category) =>
@@ -35,7 +36,10 @@ const hadHole = (run, slot, server) =>
   );
 const getMin = (run, server) => getLogProgress(run.snapshot, Number(server)).firstKept;
 
-/** A no-op must have an article, and no other value may. */
+/**
+ * A regular expression for a value in a caption. A no-op must have an article ("a" or "the"), and
+ * no other value may have one.
+ */
 const VALUE =
   '(?:(?:[Tt]he|a) (?=no-op)|“(?=get )|(?!no-op))(“use [^”]+”|(?<=“)get [^”]+|[^\\s“]+)”?';
 const IN_SLOT = '(?: in \\w+ (\\d+))?';
@@ -44,7 +48,10 @@ const REJECTION = 'S(\\d) rejects (prepare|accept) (\\d[^\\s,]*)';
 const pattern = (source) => new RegExp(`^${source}$`);
 const toNumbers = (names) => names.match(/\d+/g).map(Number);
 
-/** A caption leaves out the slot only if it is the log's last. */
+/**
+ * Returns the history variables of the slot that a caption names. If it names none, this is the
+ * log's last slot, because only that one may be left out.
+ */
 const getSlot = (run, slot) => run.slots[slot ?? getHighestSlot(run.snapshot)];
 const hasNotable = (run, kind, server) =>
   run.trace.notables.some(
@@ -81,7 +88,10 @@ const isNamed = (message, from, name, to) =>
   formatAddress(message.from) === from &&
   (!to || formatAddress(message.to) === to);
 
-/** The replies of a server, in order, to the prepares with this ballot in the slot of the one that it has just rejected. */
+/**
+ * Returns a server's replies, in order, to the prepares with this ballot. Only the slot of the
+ * prepare that the server has just rejected is considered.
+ */
 function listRepliesToPrepare(run, server, ballot) {
   const rejection = findSent(run, server, 'reject');
   const arrivals = run.messages
@@ -115,8 +125,9 @@ const hasRejectedAfterVote = (run, server, ballot) =>
   );
 
 /**
- * Whether the proposer has counted a reply of this server, has received the network's copy of it by
- * this stop, and has a majority of different servers.
+ * Whether a duplicated promise or vote from this server counted only once. That requires that the
+ * proposer counted the reply, has received the network's copy by now, and has a majority of
+ * different servers.
  */
 function hasCountedOnce(run, server, word) {
   const category = word === 'vote' ? 'accepted' : 'promise';
@@ -143,7 +154,10 @@ function hasCountedOnce(run, server, word) {
   });
 }
 
-/** The rejection of this request that the server has sent in the milestone. */
+/**
+ * Returns the rejection that the server sent for a prepare or accept with this ballot, in the
+ * events that the caption describes.
+ */
 function findRejection(run, server, category, ballot) {
   const isRequest = (one) => one.category === category && formatBallot(one.ballot) === ballot;
   const reply = run.sent.find(
@@ -155,7 +169,11 @@ function findRejection(run, server, category, ballot) {
   return reply && { ...reply, higher: formatBallot(reply.higherBallot) };
 }
 
-/** In PMMC, only a ballot's first phase 1 is notable. Each further configuration needs another. */
+/**
+ * Whether the server completed phase 1 in the events that the caption describes. In PMMC each new
+ * configuration needs another phase 1, but the trace records only a ballot's first, so the rules
+ * that fired are checked too.
+ */
 const hasWonPhase1 = (run, server) =>
   hasNotable(run, 'lead', server) ||
   run.parts.some(
@@ -168,7 +186,10 @@ const hasBug = (run) => (run.world.broken ?? []).length > 0;
 const getEvent = (run) => run.parts[0].step.event;
 const hasDisk = (run, server) => run.world.nodes[server - 1].disk != null;
 
-/** Whether a majority, with the proposer itself, has promised the ballot of its latest accept or prepare. */
+/**
+ * Whether a majority, counting the proposer itself, has promised the ballot of the proposer's
+ * latest accept or prepare.
+ */
 function hasPromises(run, server) {
   const { ballot, message } = run.messages.findLast(
     (one) => one.from === Number(server) && ['prepare', 'accept'].includes(one.category),
@@ -196,7 +217,11 @@ function isInMinority(run, server) {
 const ATTEMPT =
   /^S(\d) (?:finds .* and )?(?:proposes|sends|resends|adopts|must propose|tries again|starts an election)/;
 
-/** A server that is cut off must never seem to win a majority, whether by its own clause or by the next. */
+/**
+ * Returns an error message for each clause that could make a cut-off server seem to win a majority.
+ * A clause about its proposal must say that it cannot reach a majority, and a plain "A majority
+ * accepted" must not appear while a cut-off server still leads.
+ */
 function findFalseHopes(run, clauses) {
   if (hasBug(run) || clauses.some((clause) => clause.includes('is elected'))) return [];
   const { after } = run.parts[0].step;
@@ -506,7 +531,7 @@ function hasForgotten(run, server, min, last) {
   return areAllDone && getMin(run, server) === Number(min) && Number(last) === min - 1;
 }
 
-/** A predicate that two servers share, and the same for one of them. */
+/** Maps each plural predicate, as in "S1 and S2 decide", to its singular form. */
 const SINGULARS = {
   'each win an election': 'is elected',
   'catch up': 'catches up',
@@ -518,14 +543,20 @@ const SHARED_PREDICATE = new RegExp(
   `^(S\\d) and (S\\d) (${Object.keys(SINGULARS).join('|')})( .+)?$`,
 );
 
-/** The beginning of a second object, which shares the first one's verb. */
+/**
+ * A regular expression for the start of a second object that shares the first object's verb, such
+ * as "to C2" in "S1 replies to C1 and to C2".
+ */
 const OBJECT =
   '(?:to C|that |in (?:slot|instance)|(?:prepare|accept) \\d|(?:“get |a |the )?\\S+ in (?:slot|instance))';
 const SECOND_PREDICATE = new RegExp(
   `(?: and|,) (?=[a-z]\\w*s |is (?:elected|pre)|${OBJECT})(?<!crashes and )`,
 );
 
-/** The clauses of a sentence that has two, or of several subjects, verbs or objects, each as a sentence of its own. */
+/**
+ * Splits a sentence with two clauses, or with several subjects, verbs or objects, into simple
+ * sentences that can each be checked alone.
+ */
 function splitSentence(sentence) {
   const [, one, other, plural, rest = ''] = SHARED_PREDICATE.exec(sentence) ?? [];
   if (plural) return [one, other].map((server) => `${server} ${SINGULARS[plural]}${rest}`);
@@ -539,7 +570,11 @@ function splitSentence(sentence) {
   });
 }
 
-/** Says of each clause if it is false, or if no claim covers it. A rule's own sentence has its claim with that rule. */
+/**
+ * Splits the caption of a milestone (an important event, such as a value being chosen) into
+ * clauses. Returns an error message for each clause that is false or that has no check. A caption
+ * that is a single rule's sentence is skipped, because it is checked with that rule.
+ */
 export function findFalseMilestoneSentences(caption, { parts }, observed) {
   const events = parts.map(({ step }) => step.eventIndex);
   const run = {

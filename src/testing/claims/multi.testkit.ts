@@ -19,7 +19,10 @@ import {
   tallyPhrases,
 } from './sharedPhrases.testkit.ts';
 
-/** The claims made by each description of a Multi-Paxos rule. */
+/**
+ * For each rule of Multi-Paxos, the phrases that its caption may use, each with a check that the
+ * phrase is true of the event.
+ */
 export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'acceptor.adopt': [
     [['{me} promises {ballot} for every slot', (seen, { ballot }) => follows(seen, ballot)]],
@@ -739,7 +742,7 @@ const promisers = ({ after, node }: ObservedEvent) =>
 
 // Leaders
 
-/** The server leads or runs for leader with the received message's ballot. */
+/** Whether the server is leading or campaigning with the ballot of the message that it received. */
 function runsWith({ server, received }: ObservedEvent): boolean {
   return (
     ['electing', 'leading'].includes(server.leader.value) &&
@@ -805,7 +808,10 @@ function teaches(seen: ObservedEvent, first: number, last: number): boolean {
     );
 }
 
-/** The decisions sent to it start after the slot it reported as executed. */
+/**
+ * Whether the server `from` is behind, according to the heartbeat reply just received from it. The
+ * decisions sent to it must start after the slot that it reported as executed.
+ */
 function lacks(seen: ObservedEvent, { from }: PlaceholderValues): boolean {
   const { received } = seen;
   if (received?.kind !== 'heartbeat-reply' || sender(seen) !== from) return false;
@@ -819,7 +825,10 @@ const hearsUnled = ({ received }: ObservedEvent) =>
 
 const unledCounted = ({ leader }: MultiServerState) => leader.context.inquiry?.unled.length ?? 0;
 
-/** A server that runs for leader at once has already discarded its count. */
+/**
+ * Whether the server has counted the pre-vote of `from`. This is assumed if the server started an
+ * election at once, because it has then already discarded its count.
+ */
 const isCountedUnled = ({ server }: ObservedEvent, from: Address) =>
   server.leader.value === 'electing' ||
   server.leader.context.inquiry?.unled.includes(from) === true;
@@ -851,7 +860,10 @@ const announcesProgress = (seen: ObservedEvent, decided: number, applied: number
     ({ decidedUpTo, cleared }) => decidedUpTo === decided && cleared === applied,
   );
 
-/** The server has not executed these slots, and another has garbage-collected them. */
+/**
+ * Whether the server has yet to execute the slots from `first` to `last`, although the sender of
+ * the received message has garbage-collected them.
+ */
 function lacksCleared({ server, received }: ObservedEvent, first: number, last: number): boolean {
   const cleared = received !== null && 'cleared' in received ? received.cleared : 0;
   return server.learner.context.executed === first - 1 && last <= cleared;
@@ -878,7 +890,10 @@ function attaches(seen: ObservedEvent, size: number): boolean {
   return sent.length > 0 && sent.every(({ decided }) => decided?.size === size);
 }
 
-/** The slots of the received log that the server has decided in this event. */
+/**
+ * Returns the slots that the server decided in this event by merging the log attached to the
+ * received message.
+ */
 function getMergedSlots({ received, serverBefore, server }: ObservedEvent): number[] {
   if (!received || !('decided' in received) || !received.decided) return [];
   return keysFrom(received.decided, 1).filter(

@@ -21,8 +21,8 @@ type Kind = ClusterMessage['kind'];
 type OfKind<K extends Kind> = Extract<ClusterMessage, { kind: K }>;
 
 /**
- * The evidence that claims are checked against: the snapshots before and after an event, its
- * outcome and the history variables.
+ * One event of a run, with the facts that its caption is checked against: the snapshots before and
+ * after it, its outcome and the history variables.
  */
 export class ObservedEvent {
   readonly node: Address;
@@ -68,8 +68,8 @@ export class ObservedEvent {
   }
 
   /**
-   * The messages of one kind that this event sent, optionally only those to `to`, whatever their
-   * fate.
+   * Returns the messages of one kind that this event sent, even if they were lost. With `to`, it
+   * returns only those sent to that node.
    */
   sent<K extends Kind>(kind: K, to?: Address): readonly OfKind<K>[] {
     return this.outcome.posted.flatMap(({ wire: envelope }) =>
@@ -79,7 +79,10 @@ export class ObservedEvent {
     );
   }
 
-  /** Whether such a message was sent to all other servers, or to all the given ones. */
+  /**
+   * Whether a message of this kind that satisfies `isMeant` was sent to every server in `to`. By
+   * default that is all other servers.
+   */
   toAll<K extends Kind>(
     kind: K,
     isMeant: (message: OfKind<K>) => boolean,
@@ -120,7 +123,10 @@ export class ObservedEvent {
     return this.after.world.nodes[this.node - 1]?.state as MultiServerState;
   }
 
-  /** For a server that has just restarted, this is its persisted state. */
+  /**
+   * The Multi-Paxos server's state before the event. For a server that has just restarted, this is
+   * its persisted state.
+   */
   get serverBefore(): MultiServerState {
     const node = this.before.world.nodes[this.node - 1];
     if (node?.state) return node.state as MultiServerState;
@@ -176,13 +182,13 @@ export class ObservedEvent {
     return this.factsAt(slot).chosen.some((choice) => choice.value === value);
   }
 
-  /** `value` is formatted as in the narration. */
+  /** Whether a value is chosen in the slot. `value` is written as it appears in a caption. */
   isChosen(slot: number, value: string): boolean {
     return this.factsAt(slot).chosen.some((choice) => isValueShownAs(choice.value, value));
   }
 }
 
-/** Compares a role's state before and after the event. */
+/** Whether a role's state is the same before and after the event. */
 export const isUnchanged = (was: unknown, now: unknown): boolean =>
   was === now || JSON.stringify(was) === JSON.stringify(now);
 
@@ -192,7 +198,10 @@ export const isBallotNamed = (ballot: Ballot | null | undefined, written: string
 export const isBallotNameHigher = (a: string, b: string): boolean =>
   compareBallots(ballotOrNone(a), ballotOrNone(b)) > 0;
 
-/** Whether a sentence names a value as `written`: a no-op with an article, a Get in quotes, or a Get's plain result. */
+/**
+ * Whether `written` is how a caption should name this value. A no-op takes an article, a Get is in
+ * quotes, and a Get's result is plain text.
+ */
 export function isValueShownAs(value: string | null | undefined, written: string): boolean {
   if (typeof value !== 'string') return false;
   if (value === NO_OP) return /^(?:the|a) no-op$/.test(written);

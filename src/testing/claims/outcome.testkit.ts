@@ -19,9 +19,10 @@ import { SPEED_CLAIMS } from './speed.testkit.ts';
 import { TIMER_CLAIMS } from './timers.testkit.ts';
 import { checkClaims } from './verdicts.testkit.ts';
 
-// Each sentence of a resting caption, and what must be true of the run when it appears. The claims
-// read the whole record of the run, and nothing of the explanation or of the lags. Events that a
-// sentence names in the past tense must have happened in the order in which it names them.
+// The sentences that a caption may show once the run has become idle, each with a check of what
+// must then be true. The checks read the run's whole record, and nothing of the narration's own
+// explanation or its index of lagging servers. Events that a sentence names in the past tense must
+// have happened in the order in which it names them.
 
 const toAddresses = (names) =>
   (names.match(/[SC]\d/g) ?? []).map((name) => Number(name[1]) + (name[0] === 'C' ? 100 : 0));
@@ -80,7 +81,7 @@ function wouldAnswer({ record, snapshot, world, facts }) {
   return false;
 }
 
-/** How often a server becomes leader in the next 6000 events, if the user does nothing. */
+/** Counts how often a server becomes leader in the next 6000 events, if the user does nothing. */
 function countFutureElections({ record, snapshot }, server) {
   const { run } = record.getCurrentRun();
   let count = 0;
@@ -100,7 +101,10 @@ const isAbsent = (run, server) =>
 const areAbsent = (run, names) => toAddresses(names).every((one) => isAbsent(run, one));
 const isIn = (message, slot) => slot === undefined || message.slots[0] === Number(slot);
 
-/** Checks what this node did when it received the message that was released last. */
+/**
+ * Whether the user's last action released a held message to this node, and the node's reaction to
+ * that message passes `check`.
+ */
 function checkRelease(run, name, slot, check) {
   const message = run.messages.find(({ id }) => id === run.last.event.wire);
   if (run.last.event.type !== 'release' || message.to !== toAddress(name) || !isIn(message, slot))
@@ -122,7 +126,10 @@ const listServers = ({ world }) => world.nodes.map(({ address }) => address);
 const leads = (run, name) => getLeaders(run.world).includes(toAddress(name));
 const is = (entry, value) => entry !== undefined && formatValue(entry.value) === value;
 const holds = (run, slot, value) => is(run.slots[slot].learned[0], value);
-/** Whether the run's first log showed the slot as undecided everywhere, with a vote for the value that is now decided. */
+/**
+ * Whether the slot's decided value was already accepted in the run's initial state, in which no
+ * server had decided the slot.
+ */
 function keepsFirstVote(run, slot) {
   const first = run.record.snapshotAt(0);
   const cells = first.world.nodes.map(({ address }) => getLogCell(first, address, slot));
@@ -149,16 +156,24 @@ function reachesMajority(run, server) {
 }
 const hasMajority = (run) => listServers(run).some((server) => reachesMajority(run, server));
 
-// Each of the following lists the events at which something happened.
+// The following helpers return the indexes of the events at which something happened.
 
-/** Whether one event of each list can be picked so that none comes before the previous one. */
+/**
+ * Whether things happened in the given order. Each list holds the indexes of the events at which
+ * one thing happened, and it must be possible to pick one from each list without going back in
+ * time.
+ */
 function inOrder(...lists) {
   let latest = 0;
   for (const list of lists) latest = Math.min(...list.filter((at) => at >= latest));
   return Number.isFinite(latest);
 }
 
-/** @param isReached stays true of a slot's history variables once it is */
+/**
+ * Returns a list with the index of the first event after which a slot's history variables satisfy
+ * `isReached`, or an empty list if they never do.
+ * @param isReached a condition that stays true once it has become true
+ */
 function reached(run, slot, isReached) {
   if (!isReached(run.slots[slot])) return [];
   const getFacts = (at) => getSlotFacts(run.record.snapshotAt(at).facts, Number(slot));
@@ -218,7 +233,11 @@ const retried = (run, client) =>
     (one) => isRetry(one) && one.message.operation.id === getLastCall(run, one.from).id,
   );
 
-/** The accepts for a value that the promise of `source`, or else the proposer's own vote, had reported. */
+/**
+ * Returns the indexes of the events in which a proposer sent an accept for an adopted value. The
+ * promise of `source` must have reported that value or, without a `source`, the proposer must have
+ * voted for it earlier.
+ */
 function adopted(run, name, value, slot, source) {
   const wasReported = (accept) =>
     source
@@ -249,7 +268,10 @@ const hasFreedSlots = (run, value, name, names, slots) =>
     (one) => getMin(run, one) > listSlots(slots).at(-1),
   );
 
-/** The first of these no-ops, if a later slot is decided above each. */
+/**
+ * Returns a list with the index of the first event that decided a no-op in one of these slots. The
+ * list is empty unless every slot holds a no-op and has a later decided slot.
+ */
 function filled(run, names) {
   const isFilled = (slot) =>
     holds(run, slot, 'no-op') &&
@@ -266,7 +288,7 @@ function findDecidingMessage(run, server, slot) {
   return run.messages.find(({ id }) => id === run.steps[at - 1]?.ended?.wire.id);
 }
 
-/** Whether the server decided the slot by counting votes, and not because it was told. */
+/** Whether the server decided the slot by counting votes, and not by receiving the decision. */
 const ranOwnRound = (run, name, slot) =>
   findDecidingMessage(run, toAddress(name), slot)?.category === 'accepted';
 
@@ -281,8 +303,11 @@ const wasReportedBy = (run, name, slot, reporter) =>
   );
 
 /**
- * Where the server had all these slots, if it was not the first to know any.
- * @param isFromPromise whether the source has reported a vote in each slot, or else sent its decision
+ * Returns a list with the index of the event by which the server had learned all these slots. The
+ * index is Infinity if it lacks one of them, or if it was the first to know one and no disk was
+ * lost.
+ * @param isFromPromise true if `source` must have reported a vote in each slot, and false if it
+ *   must have sent the decision
  */
 function caughtUp(run, name, slots, source, isFromPromise) {
   const server = toAddress(name);
@@ -300,7 +325,10 @@ function caughtUp(run, name, slots, source, isFromPromise) {
   return [Math.max(...learnings)];
 }
 
-/** No operation with this text was applied in two slots. A server that restarts applies the same slots again. */
+/**
+ * Whether an operation with this text was applied, and none was applied in two slots. Slots are
+ * counted rather than applications, because a server that restarts applies the same slots again.
+ */
 function wasAppliedOnce(run, value, servers = listServers(run)) {
   const applied = servers
     .flatMap((server) => fired(run, server, /\.apply$/))
@@ -352,7 +380,10 @@ const isPromisedBy =
         ),
     );
 
-/** What the capitals in a claim's wording stand for. */
+/**
+ * The regular expression for each upper-case placeholder, such as NODE, in the caption wordings
+ * below.
+ */
 const PLACEHOLDERS = {
   NODES: '((?:[SC]\\d(?:, | and )?)+)',
   NODE: '([SC]\\d)',
@@ -616,7 +647,10 @@ const isSecondLeader = (run, name, isCutOff) =>
   leads(run, name) &&
   getLeaders(run.world).length > 1;
 
-/** A server that the latest request, fault or repair found as a follower cannot "still" lead. */
+/**
+ * Whether the server was already leading at the latest request, fault or repair. Otherwise a
+ * caption must not say that it "still" leads.
+ */
 function wasElectedBeforeLatestAction(run, name) {
   const action = run.steps.findLast(
     ({ event }) => !['deliver', 'fire', 'wait'].includes(event.type),
@@ -862,7 +896,10 @@ const ANSWER_CLAIMS = {
   ) => inOrder(...[first, second].map((ballot) => chosen(run, value, slot, isInBallot(ballot)))),
 };
 
-/** A message that was only delayed does not count. */
+/**
+ * Whether a message of phase 1 or 2 was lost, or is in flight to a server that is down. A message
+ * that was only delayed does not count.
+ */
 const hasLostPhaseMessage = (run) =>
   run.messages.some(({ category, fate, to, endEventIndex }) => {
     const isInFlight = fate === 'underWay' || endEventIndex > run.steps.length;
@@ -1043,11 +1080,17 @@ const CLAIMS = [
   LOST_SLOT_CLAIM,
 ];
 
-/** Only a value may begin a sentence without a capital. */
+/**
+ * Matches a sentence that wrongly begins with a lower-case word. Only a value may begin a sentence
+ * without a capital.
+ */
 const LACKS_CAPITAL =
   /^(one|once|the|a|another|no|now|no-ops|nothing|every|followers|instances?|slots?) /;
 
-/** Says of each sentence of a resting caption if it is false, or if no claim covers it. */
+/**
+ * Checks a caption that is shown once the run has become idle. Returns an error message for each
+ * sentence that is false or that has no check.
+ */
 export function findFalseSentences(caption, run) {
   const sentences = caption.slice(0, -1).split('. ');
   if (sentences.length > 2) return [`“${caption}” has more than two sentences.`];

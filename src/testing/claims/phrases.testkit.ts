@@ -4,14 +4,16 @@ import { type Address, CLERK_ADDRESS_BASE } from '#simulator/address';
 import type { ObservedEvent } from './observedEvent.testkit.ts';
 
 /**
- * The claim of a rule's description: a sequence of parts, each one of several phrases with a
- * condition that must hold. A sentence that does not match has no claim and fails.
+ * The grammar of a protocol rule's caption, used to test that the caption is true. It is a sequence
+ * of parts, each a choice of phrases with conditions that must hold. A sentence that does not match
+ * the grammar fails the test.
  */
 export type SentenceClaim = readonly (readonly ClaimPhrase[])[];
 
 /**
- * A template in the papers' vocabulary, with placeholders such as {ballot}, and a check of its
- * truth given all placeholder values. {me} is the server or clerk concerned.
+ * One phrase that a caption may contain, and a check that the phrase is true of an event. The
+ * phrase is a template in the Paxos papers' vocabulary, with placeholders such as {ballot}. {me} is
+ * the server or client that handled the event.
  */
 export type ClaimPhrase = readonly [
   words: string,
@@ -20,7 +22,10 @@ export type ClaimPhrase = readonly [
 
 const BALLOT = { pattern: String.raw`\d+\.S\d+`, read: (text: string) => text };
 const VALUE = { pattern: '.+?', read: (text: string) => text };
-/** Message names vary by vocabulary: DSLabs' "chosen" is "decided" here. */
+/**
+ * The placeholder for a message's name. Names vary by vocabulary, so DSLabs' "chosen" is read as
+ * "decided".
+ */
 const KIND = {
   pattern: String.raw`[\w-]+`,
   read: (text: string) => (text === 'chosen' ? 'decided' : text),
@@ -59,7 +64,10 @@ const HOLES = {
   ms: NUMBER,
 } as const;
 
-/** Ballots and values are kept as written. */
+/**
+ * The values that a caption gives for the placeholders in its template. Servers and numbers are
+ * parsed, while ballots and values are kept as written.
+ */
 export type PlaceholderValues = {
   readonly [H in keyof typeof HOLES]: ReturnType<(typeof HOLES)[H]['read']>;
 };
@@ -68,7 +76,10 @@ function addressOf(name: string): Address {
   return Number(name.slice(1)) + (name.startsWith('C') ? CLERK_ADDRESS_BASE : 0);
 }
 
-/** The matched phrases and placeholder values; null if the sentence does not match. */
+/**
+ * Matches a sentence against a claim's templates. Returns the phrases that matched and the values
+ * of their placeholders, or null if the sentence does not match.
+ */
 export function matchPhrases(
   claim: SentenceClaim,
   sentence: string,
@@ -122,7 +133,10 @@ function phrasePattern(
     .join('');
 }
 
-/** A placeholder that appears twice must have the same value. */
+/**
+ * Parses the placeholders' values from the groups of a regular expression match. It throws if a
+ * placeholder appears twice with different values.
+ */
 function parsePlaceholders(
   groups: Readonly<Record<string, string | undefined>>,
 ): PlaceholderValues {

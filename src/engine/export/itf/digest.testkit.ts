@@ -2,7 +2,10 @@ import { digestToHex, EMPTY_DIGEST, updateDigest } from '#lib/digest';
 import type { ItfState } from './projection.ts';
 import { toCanonicalItfString } from './values.ts';
 
-/** Used to compare traces: equal lists of states give equal digests. */
+/**
+ * Returns a hash of a trace's states, for comparing traces. Equal lists of states have equal
+ * hashes.
+ */
 export function digestItfStates(states: Iterable<ItfState>): string {
   let digest = EMPTY_DIGEST;
   for (const state of states) {

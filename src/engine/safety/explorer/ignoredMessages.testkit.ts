@@ -2,13 +2,16 @@ import { canonicalJson, isJsonEqual } from '#lib/json';
 import type { ActorSystem, NodeReaction, SystemEnvelope } from './actorSystem.ts';
 
 /**
- * Removes the system's `ignores` and checks its contract instead: an ignored message has no effect
- * and stays ignored after any step of the node. Searches are as large as without `ignores`.
- * @throws Error during the search
+ * Returns the system without its `ignores` optimization, and checks the contract of `ignores`
+ * instead: an ignored message has no effect, and stays ignored after any step of the node. A search
+ * of this system therefore visits as many states as a search without `ignores`.
+ * @throws Error during the search, if the contract is broken
  */
 export function withIgnoresChecked<N, M, G>(system: ActorSystem<N, M, G>): ActorSystem<N, M, G> {
   const { ignores = () => false, ...rest } = system;
-  /** The messages sent to each node so far, and its transitions. */
+  /**
+   * For each node, the messages that it has received so far and the state changes that it has made.
+   */
   const places = system.nodes.map(() => ({
     met: new Map<string, Omit<SystemEnvelope<M>, 'to'>>(),
     changes: [] as [before: N, after: N][],

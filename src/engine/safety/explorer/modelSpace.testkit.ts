@@ -13,7 +13,10 @@ import {
 } from './stateSpace.ts';
 import { addStep, createStepList } from './stepList.ts';
 
-/** Adapts a row model to a state space. An action is the zero-based index of a successor. */
+/**
+ * Wraps a model whose states are rows of numbers as a `StateSpace` that the model checker can
+ * search. An action is the zero-based index of a successor state.
+ */
 export function createModelSpace(model: RowModel): StateSpace<number> {
   const canonical = (row: RowIds) => model.canonical?.(row) ?? row;
   const roots = model.initial().map(canonical);
@@ -64,7 +67,7 @@ function write(ids: RowIds, out: StateRow): void {
   out.ids.set(ids);
 }
 
-/** Hashes the ids directly, in order. */
+/** Returns the fingerprint of a state, by hashing the numbers of its row in order. */
 export function rowFingerprint(ids: readonly number[]): Fingerprint {
   return ensureNonZero({
     high: keyedHash(1, ...ids) | 0,

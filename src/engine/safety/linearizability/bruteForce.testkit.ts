@@ -3,10 +3,11 @@ import type { HistoryOperation, LinearizationPoint } from '#protocols/api/callHi
 export type Precedes = (a: HistoryOperation, b: HistoryOperation) => boolean;
 
 /**
- * Applies the definition directly: tries every real-time-respecting order of all completed and any
- * pending operations, across all keys. It shares no code with the checker and prunes only on a
- * wrong result. With `memory` it skips repeated configurations and handles slightly longer
- * histories.
+ * Whether the history is linearizable, by the definition. It tries every order of all completed and
+ * any pending operations that respects real time, across all keys. It shares no code with the real
+ * checker, and prunes only on a wrong result.
+ * @param memory a set in which to record visited configurations. Skipping repeats makes slightly
+ *   longer histories feasible.
  */
 export function isLinearizableByBruteForce(
   history: readonly HistoryOperation[],
@@ -46,7 +47,8 @@ function canFinish(
 }
 
 /**
- * One operation precedes another if it returned earlier, or at the same instant from the same
+ * Returns a function that says whether operation `a` precedes `b` in real time. It does if `a`
+ * returned before `b` was called, or at the same instant if both come from the same sequential
  * client.
  */
 export function getRealTimeOrder(history: readonly HistoryOperation[]): Precedes {
@@ -63,7 +65,10 @@ export function getRealTimeOrder(history: readonly HistoryOperation[]): Precedes
   };
 }
 
-/** Overlapping calls under one client name mean that there are several callers. */
+/**
+ * Whether the operation `it` was called while `other`, with the same client name, was still
+ * running. Such an overlap means that several callers share that name.
+ */
 function isDuring(it: HistoryOperation, other: HistoryOperation): boolean {
   if (it === other || it.client !== other.client || other.return === null) return false;
   if (it.call === other.call) return (it.return ?? 0) > it.call && other.return > it.call;
@@ -71,8 +76,8 @@ function isDuring(it: HistoryOperation, other: HistoryOperation): boolean {
 }
 
 /**
- * The possible registers after an operation: none if its result is wrong, several if it may have
- * failed or succeeded.
+ * Returns the possible contents of the registers after an operation. The list is empty if the
+ * operation's result is wrong, and has several entries if it may have either failed or succeeded.
  */
 function outcomes(registers: Registers, operation: HistoryOperation): Registers[] {
   const held = registers.get(operation.key);
@@ -100,12 +105,18 @@ function outcomes(registers: Registers, operation: HistoryOperation): Registers[
   }
 }
 
-/** An unwritten key reads as null or ''. */
+/**
+ * Whether a read of a register that holds `held` may return `seen`. An unwritten key reads as null
+ * or ''.
+ */
 function looksLike(held: string | undefined, seen: string | null): boolean {
   return held === undefined ? seen === null || seen === '' : held === seen;
 }
 
-/** Describes what is wrong with an order returned by the checker; null if it is valid. */
+/**
+ * Describes what is wrong with a linearization that the checker returned, or returns null if it is
+ * valid.
+ */
 export function findOrderError(
   history: readonly HistoryOperation[],
   order: readonly LinearizationPoint[],
@@ -116,7 +127,10 @@ export function findOrderError(
   return findPartialOrderError(history, order);
 }
 
-/** The same for an order of some of the operations. */
+/**
+ * Describes what is wrong with a linearization that may cover only some of the operations, or
+ * returns null if it is valid.
+ */
 export function findPartialOrderError(
   history: readonly HistoryOperation[],
   order: readonly LinearizationPoint[],

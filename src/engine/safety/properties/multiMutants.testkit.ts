@@ -34,39 +34,53 @@ import { getClusterProperties } from './all.ts';
 
 export const MULTI_MESSAGE_TRAITS = { identityOf: getMultiMessageIdentity, isReply: isMultiReply };
 
-/** Texts by slot. */
+/** A table of entries, keyed by slot number. */
 interface BySlot<T = string> {
   readonly [slot: number]: T;
 }
 
-/** The votes that a promise reported. */
+/**
+ * What a promise reports, or a server stores: its votes, its decided values and its garbage
+ * collection bound.
+ */
 interface Report {
-  /** "1.S1:x" */
+  /** The vote in each slot, written as ballot and value, such as "1.S1:x". */
   readonly votes?: BySlot;
   readonly knows?: BySlot;
   readonly cleared?: number;
 }
 
-/** A partial server state; omitted fields have their initial values. */
+/**
+ * A short description of a Multi-Paxos server's state. Omitted fields have their initial values.
+ */
 export interface ServerSketch extends Report {
-  /** The ballot that its acceptor follows. */
+  /** The ballot that the server's acceptor has promised, such as "2.S1". */
   readonly follows?: string;
   readonly executed?: number;
-  /** The acceptor's garbage collection bound, if it differs. */
+  /** The acceptor's garbage collection bound, if it differs from `cleared`. */
   readonly acceptorCleared?: number;
-  /** The last slot applied by the key/value service; omit for no service. */
+  /**
+   * The last slot that the key/value service has applied. Omit it for a server without that
+   * service.
+   */
   readonly applied?: number;
   readonly role?: 'following' | 'electing' | 'leading';
-  /** Its own ballot. */
+  /** The ballot that the server itself is campaigning or leading with. */
   readonly runs?: string;
-  /** Whose promises it has counted, and what they reported. */
+  /** The promises that the server has counted: the sender of each, and what it reported. */
   readonly promises?: readonly (readonly [from: number, report?: Report])[];
-  /** Its proposals and the votes counted for them. */
+  /**
+   * The server's proposal in each slot: its value, followed by the acceptors whose votes it has
+   * counted.
+   */
   readonly asks?: BySlot<readonly [value: string, ...voters: number[]]>;
   readonly next?: number;
 }
 
-/** The facts about one server's ballots before the step. */
+/**
+ * The history variables of one server's election before the step: its ballot, and who has promised
+ * it.
+ */
 interface CampaignSketch {
   readonly ballot: string;
   readonly promisers?: readonly number[];
@@ -74,20 +88,23 @@ interface CampaignSketch {
 
 export interface MultiMutant {
   readonly breaks: string;
-  /** Other properties that this step unavoidably violates. */
+  /**
+   * The ids of other safety properties that this faulty step unavoidably violates, besides
+   * `breaks`.
+   */
   readonly also?: readonly string[];
   readonly by: string;
   readonly was: ServerSketch;
   readonly is: ServerSketch;
-  /** The step is a restart with `was` on disk. */
+  /** Set if the step is a restart of S1, with the state `was` on its disk. */
   readonly restart?: true;
   readonly others?: { readonly [server: number]: ServerSketch };
-  /** The messages sent to S2 in the step. */
+  /** The messages that S1 sends to S2 in the step. */
   readonly says?: readonly MultiMessage[];
-  /** Each slot's facts before the step. */
+  /** The history variables of each slot before the step. */
   readonly known?: BySlot<Partial<SlotFacts>>;
   readonly executed?: readonly number[];
-  /** S1's ballots so far. */
+  /** S1's latest election before the step. */
   readonly campaign?: CampaignSketch;
   readonly facts?: Partial<HistoryVariables>;
 }
@@ -99,7 +116,10 @@ function mapOf<T, U>(texts: BySlot<T>, read: (item: T) => U): IntMap<U> {
   );
 }
 
-/** Equal texts parse to the same object, as real steps preserve the identity of unchanged data. */
+/**
+ * Memoizes a parser, so that equal inputs give the same object. Real steps also preserve the
+ * identity of unchanged data.
+ */
 function once<T, U>(read: (item: T) => U): (item: T) => U {
   const known = new Map<string, U>();
   return (item) => {
@@ -146,7 +166,10 @@ function serverOf(address: number, sketch: ServerSketch): MultiServerState {
   };
 }
 
-/** A synthetic step in which S1 receives a message or restarts, and ends in the row's state. */
+/**
+ * Builds the faulty step that a mutant describes. S1 receives a message or restarts, and goes from
+ * the state `was` to the state `is`.
+ */
 export function createMutantStep({
   was,
   is,
@@ -208,7 +231,7 @@ export const p2a = (number: string, slot: number, value: string, decidedUpTo = 0
   return { kind: 'p2a', ballot: ballot(number), slot, value, decidedUpTo, attempt: 0 };
 };
 
-/** A promise for this ballot. */
+/** Builds a promise (P1B) for the ballot `number`. */
 export const p1b = (number: string, report: Report = {}): MultiMessage => {
   const promised = ballot(number);
   return { kind: 'p1b', ballot: promised, promised, ...reportOf(report), attempt: 0 };
@@ -221,28 +244,31 @@ export const heartbeat = (number: string, decidedUpTo = 0, cleared = 0): MultiMe
 // ---- shared fixtures ----
 
 export const CHOSEN_X = { chosen: [chosen('1.S2:x')], ballots: [voted('1.S2:x', 2, 3)] };
-/** S2 and S3 have decided x in slot 1. */
+/** The states of S2 and S3 after they have decided and executed x in slot 1. */
 export const DECIDED_X = {
   2: { knows: { 1: 'x' }, executed: 1 },
   3: { knows: { 1: 'x' }, executed: 1 },
 };
 export const issued = (...texts: string[]) => ({ asked: texts.map(parseVote) });
 
-/** S1 is campaigning and has its own promise. */
+/** The state of S1 while it campaigns with ballot 2.S1 and has only its own promise. */
 export const CAMPAIGNING = {
   follows: '2.S1',
   role: 'electing',
   runs: '2.S1',
   promises: [[1]],
 } as const;
-/** S1 leads, with promises of S1 and S2. */
+/** The state of S1 when it leads, with promises from S1 and S2. */
 export const LEADING = { ...CAMPAIGNING, role: 'leading', promises: [[1], [2]] } as const;
 export const PROMISED = { campaign: { ballot: '2.S1', promisers: [1, 2] } };
 
-/** It has executed x in slot 1. */
+/** The state of a server that has decided and executed x in slot 1. */
 export const EXECUTED_SLOT_1 = { knows: { 1: 'x' }, executed: 1 };
 
-/** Each row must violate exactly what it lists, and each property must have a row. */
+/**
+ * Defines the tests for a table of faulty steps. Each step must violate exactly the safety
+ * properties that it lists, and each property must have a step that violates it.
+ */
 export function testMutants(
   rows: readonly MultiMutant[],
   properties: readonly SafetyProperty[],

@@ -4,13 +4,15 @@ import type { MultiCall } from '../index.ts';
 import { DEFAULT_MULTI_SETTINGS } from '../settings.ts';
 import { createMultiKvServer, type MultiKvServer } from './server.ts';
 
-/** Multi-Paxos servers with the key/value service. */
+/** A test cluster of Multi-Paxos servers that run the key/value service. */
 export class MultiKvTestCluster extends KvTestCluster<MultiKvServer, MultiCall> {
   constructor(servers: number) {
     super(createMultiKvServer(DEFAULT_MULTI_SETTINGS), servers);
   }
 
-  /** Times out until the server starts an election. Its P1As are left in flight. */
+  /**
+   * Fires the server's heartbeat check until it starts an election. Its P1As are left in flight.
+   */
   campaign(address: Address): this {
     for (let i = 0; i < 3 && this.state(address).leader.value === 'following'; i++)
       this.fire(address, 'heartbeatCheck');
@@ -25,7 +27,7 @@ export class MultiKvTestCluster extends KvTestCluster<MultiKvServer, MultiCall> 
     return this.state(address).service;
   }
 
-  /** "k=xy l=z": the database of a server. */
+  /** Returns a server's database as text, such as "k=xy l=z". */
   database(address: Address): string {
     return this.service(address)
       .database.map(([key, value]) => `${key}=${value}`)

@@ -30,7 +30,10 @@ function votedLast(seen: ObservedEvent, slot: number, ballot: string, value: str
   return isBallotNamed(vote?.ballot, ballot) && isValueShownAs(vote?.value, value);
 }
 
-/** The claims made by each description of an acceptor or lease rule. */
+/**
+ * For each PMMC acceptor or lease rule, the phrases that its caption may use, each with a check
+ * that the phrase is true of the event.
+ */
 export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
   'acceptor.followBallot': [
     [

@@ -1,7 +1,7 @@
 import type { RowIds, RowModel } from '../rowModel.ts';
 import { leastRow, permutations, sortedBlocks, subsets } from './permutations.testkit.ts';
 
-/** Each introduces one deliberate bug. */
+/** A deliberate bug in one rule of the model. */
 export type Mutant =
   | 'proposer ignores votes'
   | 'acceptor hides its vote'
@@ -16,17 +16,27 @@ export interface AbstractPaxosConfig {
   readonly ballots: number;
   readonly values: number;
   readonly mutant?: Mutant;
-  /** Allows repeatedly deciding any value that a quorum voted for. */
+  /**
+   * Whether the model also has a decide step, which may repeatedly decide any value that a quorum
+   * voted for.
+   */
   readonly decides?: boolean;
-  /** Acceptors are interchangeable, and so are values. */
+  /**
+   * Whether to treat states as equal if they differ only by a permutation of the acceptors or the
+   * values.
+   */
   readonly isSymmetric?: boolean;
 }
 
 /**
- * Lamport's abstract Paxos (`Paxos.tla` in the TLA⁺ examples): a set of messages that only grows. Ballots count from 1, 0
- * being none; a *vote* is 0 for none, else a ballot and a value in one number. A row has a block for each acceptor: its
- * ballot, its vote, the votes it reported in each ballot's 1b (bits), its 2b (bits); then the 1a (bits), the values of each
- * ballot's 2a (bits), and the decision.
+ * Builds a model of Lamport's abstract Paxos (`Paxos.tla` in the TLA⁺ examples), in which the set
+ * of sent messages only grows. Ballots count from 1, and 0 means none. A vote packs a ballot and a
+ * value into one number, and 0 means no vote. A state is a row of numbers that holds, in order:
+ * - for each acceptor: its ballot, its vote, a bit set per ballot of the votes that it reported in
+ *   1b messages, and a bit set of its 2b messages
+ * - a bit set of the 1a messages
+ * - a bit set per ballot of the values in 2a messages
+ * - the decision
  */
 export function abstractPaxos(config: AbstractPaxosConfig): RowModel {
   const { acceptors, ballots, values, mutant } = config;
@@ -73,7 +83,10 @@ export function abstractPaxos(config: AbstractPaxosConfig): RowModel {
     return reports;
   }
 
-  /** The values that may be proposed, once per justification. */
+  /**
+   * Returns the values that may be proposed, given the votes that a quorum reported. A value
+   * appears once for each report that justifies it.
+   */
   function proposable(reports: readonly number[]): number[] {
     if (mutant === 'proposer ignores votes') return eachValue;
     const votes = reports.filter((vote) => vote > 0);
@@ -135,7 +148,9 @@ export function abstractPaxos(config: AbstractPaxosConfig): RowModel {
     }
   }
 
-  /** The row with its values permuted. */
+  /**
+   * Returns the state with each proposed value `v` replaced by `names[v]`, for symmetry reduction.
+   */
   function renamed(row: RowIds, names: readonly number[]): number[] {
     const value = (v: number) => names[v] as number;
     const vote = (it: number) => (it === 0 ? 0 : voteOf(ballotOf(it), value((it - 1) % values)));

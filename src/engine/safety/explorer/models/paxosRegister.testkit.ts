@@ -175,8 +175,9 @@ export function paxosRegister(
 }
 
 /**
- * The same register, declaring which messages are ignored for good. A `get` waits for the server to
- * decide.
+ * Returns the system of `paxosRegister` with an `ignores` function, which declares the messages
+ * that a node will never react to. A `get` is never ignored, because the server answers it once it
+ * has decided.
  */
 export function paxosRegisterWithIgnores(
   servers: number,

@@ -3,8 +3,10 @@ import type { ActorSystem, MoveKind, NodeMove, NodeReaction } from '../actorSyst
 import type { SearchLimits } from '../limits.ts';
 
 /**
- * Small random systems. A message triggers only higher-numbered messages and moves are bounded, so
- * the state space is finite. Nodes and the ghost are numbers wrapped in objects, like real states.
+ * A small random system of actors, for testing the model checker. Its state space is finite,
+ * because a message triggers only higher-numbered messages and spontaneous moves are bounded. The
+ * nodes' states and the ghost state (a history variable) are numbers, wrapped in objects like real
+ * states.
  */
 export interface RandomSystem {
   readonly system: ActorSystem<Numbered, Numbered, Numbered>;
@@ -25,7 +27,7 @@ const node = fc.nat({ max: NODES - 1 });
 const place = fc.nat({ max: PLACES - 1 });
 const sent = fc.array(fc.tuple(place, fc.nat({ max: MESSAGES - 1 })), { maxLength: 2 });
 const reaction = fc.record({ node, sent });
-/** Each node's reaction to each message. */
+/** Generates a table of how each node reacts to each message in each of its states. */
 const handlers = fc.array(fc.option(reaction, { freq: 3 }), {
   minLength: PLACES * NODES * MESSAGES,
   maxLength: PLACES * NODES * MESSAGES,
@@ -48,11 +50,12 @@ export const randomSystem: fc.Arbitrary<RandomSystem> = fc
     moves,
     watched: fc.array(fc.nat({ max: 2 }), { minLength: NODES, maxLength: NODES }),
     /**
-     * Which sum of nodes and ghost is a violation, if any, and which ghost must not occur twice.
+     * The weighted sum of the nodes' states and the ghost state that counts as a violation, if any.
+     * Likewise, `wrongGhost` is a ghost state that must not occur twice in a row.
      */
     wrong: fc.option(fc.nat({ max: 8 })),
     wrongGhost: fc.option(fc.nat({ max: 2 })),
-    /** A node state that is final and does nothing more, if any. */
+    /** The state in which a node no longer reacts or moves, if there is one. */
     dead: fc.oneof({ weight: 4, arbitrary: fc.constant(null) }, { weight: 1, arbitrary: node }),
     highest: fc.option(fc.constant(NODES - 2)),
     limits: fc.record({ crashes: few, losses: few, duplications: few, timeouts: few, calls: few }),

@@ -13,7 +13,10 @@ export interface RegisterClient {
   readonly awaiting: number | null;
 }
 
-/** Clients are numbered after the servers, and each writes a different letter. */
+/**
+ * Creates the initial states of the clients, each waiting for the reply to its write. Clients are
+ * numbered after the servers, and each writes a different letter.
+ */
 export function createClients(servers: number, count: number): RegisterClient[] {
   return Array.from({ length: count }, (_, i) => ({ type: 'client', awaiting: servers + i }));
 }

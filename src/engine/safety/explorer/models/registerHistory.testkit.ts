@@ -1,7 +1,10 @@
 import type { GhostUpdate, NodeTransition } from '../actorSystem.ts';
 import { getClientValue, type RegisterMessage } from './registerClients.testkit.ts';
 
-/** The clients' operations, recorded as ghost state. */
+/**
+ * The clients' operations so far. The model checker keeps them as a history variable, to check
+ * linearizability.
+ */
 export interface RegisterHistory {
   readonly clients: readonly ClientHistory[];
 }
@@ -15,13 +18,16 @@ interface Operation {
   readonly kind: 'write' | 'read';
   /** The value written or read; null for a pending read. */
   readonly value: string | null;
-  /** How many operations of each client were completed when it was invoked. */
+  /** How many operations each client had completed when this operation was invoked. */
   readonly after: readonly number[];
 }
 
 export const INITIAL_VALUE = '';
 
-/** Every client has invoked its write, and none has returned. */
+/**
+ * Creates the history at the start of a search, in which every client has invoked its write and no
+ * write has returned.
+ */
 export function createInitialHistory(count: number): RegisterHistory {
   const after = new Array<number>(count).fill(0);
   return {
@@ -32,7 +38,10 @@ export function createInitialHistory(count: number): RegisterHistory {
   };
 }
 
-/** Records the replies that clients accept and the calls they make next. */
+/**
+ * Returns a system's `watch` function, which records the replies that clients accept and the calls
+ * that they make next. It reports a violation if the history is no longer linearizable.
+ */
 export function watchClients(servers: number) {
   return <N>(
     history: RegisterHistory,
@@ -69,7 +78,10 @@ function withClient(history: RegisterHistory, client: number, its: ClientHistory
   return { clients: history.clients.with(client, its) };
 }
 
-/** By definition: tries every order of all completed and any pending operations. */
+/**
+ * Whether the history is linearizable. It applies the definition directly, by trying every order of
+ * all completed operations and any of the pending ones.
+ */
 export function isLinearizable({ clients }: RegisterHistory): boolean {
   return canPlace(
     clients,

@@ -20,7 +20,10 @@ interface Copy {
   readonly value: string;
 }
 
-/** Each server has a register of its own (Stateright's `single-copy-register.rs`): two of them are not linearizable. */
+/**
+ * Builds a system in which each server has an unreplicated register, as in Stateright's
+ * `single-copy-register.rs`. With two servers, it is not linearizable.
+ */
 export function singleCopyRegister(
   servers: number,
   clients: number,

@@ -4,9 +4,10 @@ const [WORKING, PREPARED, COMMITTED, ABORTED] = [0, 1, 2, 3] as const;
 const [COMMIT_SENT, ABORT_SENT] = [1, 2] as const;
 
 /**
- * Two-phase commit (`TwoPhase.tla` in the TLA⁺ examples). A row holds the resource managers'
- * states, the transaction manager's state, and bit sets of the managers known to be prepared, the
- * Prepared messages sent and the transaction manager's messages.
+ * Builds a model of two-phase commit (`TwoPhase.tla` in the TLA⁺ examples). A state is a row of
+ * numbers: the resource managers' states, the transaction manager's state, and three bit sets.
+ * Those hold the managers known to be prepared, the Prepared messages sent, and the transaction
+ * manager's messages.
  */
 export function twoPhaseCommit(managers: number): RowModel {
   const [state, known, said, word] = [managers, managers + 1, managers + 2, managers + 3];

@@ -9,8 +9,10 @@ export interface VotingConfig {
 }
 
 /**
- * The idea behind Paxos without any messages (`VotingConfig.tla` in the TLA⁺ examples). A row has a block for each acceptor:
- * the ballot it has reached, from 1, and its vote in each ballot, a value from 1; 0 is none.
+ * Builds a model of the voting algorithm behind Paxos, which has no messages (`Voting.tla` in the
+ * TLA⁺ examples). A state is a row of numbers. For each acceptor, it holds the ballot that the
+ * acceptor has reached and the value that it voted for in each ballot. Ballots and values count
+ * from 1, and 0 means none.
  */
 export function votingModel({
   acceptors,
@@ -27,8 +29,9 @@ export function votingModel({
   const voteOf = (row: RowIds, a: number, b: number) => row[a * width + b] as number;
 
   /**
-   * Counts the ways the quorum shows that only v can be chosen below b: by having no votes, or by
-   * each vote for v in the last ballot in which any member voted.
+   * Counts the ways in which the quorum shows that only `v` can be chosen below ballot `b`. If no
+   * member voted below `b`, there is one way. Otherwise there is one for each vote for `v` in the
+   * last ballot in which any member voted.
    */
   function showsSafe(row: RowIds, quorum: readonly number[], b: number, v: number): number {
     if (quorum.some((a) => reached(row, a) < b)) return 0;

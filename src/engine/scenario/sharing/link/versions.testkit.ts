@@ -3,7 +3,7 @@ import type { RunLink } from './linkBody.ts';
 
 const call = { op: 'append', key: 'k', value: 'é "\u2028', servers: [2, 1] } as const;
 
-/** One of every kind. */
+/** One event of every kind that a link can store. */
 const HAPPENINGS: readonly UntimedClusterEvent[] = [
   { type: 'deliver', wire: 1 },
   { type: 'drop', wire: 2 },
@@ -49,7 +49,8 @@ export const LINK_WITH_EVERY_FEATURE: RunLink<{ kind: 'server'; server: number }
 };
 
 /**
- * {@link LINK_WITH_EVERY_FEATURE} as first encoded by each version. These links must always open.
+ * {@link LINK_WITH_EVERY_FEATURE} as each version of the link format first encoded it, keyed by
+ * version. These links must always open.
  */
 export const RELEASED_LINK_TEXTS: Readonly<Record<number, string>> = {
   1: '1.fVNBjtswDPxKMWduatnJbqNnFNiT1getzdSCFVuQ5KRFEKDPad_Rn_Qlhew4iQNsdRLI0XA4pE4IFXfamx5SYT_YaD63xtqn2PCTZV2zByETeaHfqxolIXB8dZAnBOYa8oXgPPPeRdN3kPAc_Q8QotmzDwnXsPbxnXWELLLzmVDzwegED5BKZZSRQs3WHFItUZakChJ5sd6kuO8dKE9BQfn6eZvATW9rULHeTNgU8mxZB75GxY1hcNZUOjJIZPOZHs58O-PHrCBUln37dexhokn5SlsLEqQQovYRlBG-o1wqnUDbVLHvHoot1E_AghSc712fRGMmu6tW3O4K2jnuahBaEP78_vSGvz9_gVROoqRUYNHyhSFLio-9b22va5D6P01JCt84fpAsy6VlldehuUzrYtIUyQm2DxFLczxfnBNLL67xnNCym5-llNPDOM9la57DsJ_DNzlO-2jGDSSV6FPzCVCSms0ZF4e1fVBWs94h5YuHMaW1xfj8OpghjsjEvVS1H11VyXHxYNSRdWzSYiuVrfLN_VpQthIkKFsVRXEn8qhNHPcBfOAuBshtOoRq8KH3kFNVBLZcTb_uhNZ0NSQC-_EXzRcpzoSq4aqFxI7ravvl5Rnnfw.3e9fc0',
