@@ -1,4 +1,7 @@
-/* The timeline's bands, the log and the store are panels of one shape. All lengths are in em. */
+/*
+ * Sizes that are shared by the background panels of the timeline's rounds, the log and the
+ * key/value store, so that all of them have the same shape. All lengths are in em.
+ */
 
 export const PANEL_GAP = 0.5;
 export const PANEL_RADIUS = 0.7;

@@ -1,7 +1,8 @@
 /*
- * Erase everything empties local storage, and leaves a new token in it. Each page remembers the token
- * with which it started, and so does each tab's session storage. Whatever finds another token is from
- * before the erasure: it writes nothing more, discards what it holds and goes to Home.
+ * Implements *Erase everything* across tabs. Erasing empties local storage and leaves a new token
+ * in it. Each page remembers the token with which it started, and so does each tab's session
+ * storage. A page that finds a different token was started before the erasure. It then writes
+ * nothing more, discards its data and goes to the home page.
  */
 
 import { createSafeStorage, type SafeStorage } from './safeStorage.ts';

@@ -1,4 +1,7 @@
-/* The fields of *Network conditions*: delays in milliseconds, and rates in percent. */
+/*
+ * Converts between the network settings and the fields of the *Network conditions* form. The fields
+ * give delays in milliseconds, and rates in percent.
+ */
 
 import { describeAmbiguity, describeWrongUnit, parseDecimalNumber } from '#lib/typedNumber';
 import type { NetworkSettings } from '#protocols/api/settings';

@@ -1,4 +1,7 @@
-/* The history that a student is building stays with the tab, so that a reload or a look at the lesson keeps it. */
+/*
+ * Saves the history of ballots that a student is building for a practice problem in the tab's
+ * session storage. The history then survives a reload or a visit to the lesson.
+ */
 
 import * as v from 'valibot';
 import { formatTable, type VoteTable } from '#coursework/practice/table';

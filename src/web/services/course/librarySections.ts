@@ -1,4 +1,7 @@
-/* The scenarios outside the course, by section. Details downloads this without the code that searches. */
+/*
+ * Lists the scenarios outside the course, grouped into sections. This is a separate file so that
+ * the *Details* panel can download it without the search code.
+ */
 
 import {
   COURSE_LESSONS,

@@ -1,4 +1,7 @@
-/* Up to release 1.4.0, an undo history held only the current branch before each action. */
+/*
+ * Reads the undo history that releases up to 1.4.0 stored. That history held only the current
+ * branch as it was before each action, and not the whole tree of branches.
+ */
 
 import * as v from 'valibot';
 import type { CopiedBranches } from '#engine/history/branchManager';

@@ -1,10 +1,14 @@
 /*
- * Reads what earlier releases stored. Their session is the text of a link, and each further key
- * counts only if it begins with the end of that text.
+ * Reads and migrates the data that earlier releases stored. They stored a session as the text of a
+ * link, and its details under further keys. The value of such a key belongs to the session only if
+ * it begins with the last 16 characters of that link.
  *
- *   2.0.0          the rest of a session is in `session.details`; a draft's edits are with its run
- *   up to 1.4.0    each detail has its own key, and all tabs share `session.sandbox` for the user's run
- *   before drafts  an edited lesson is only in the session, and an edited playlist only in its tab
+ * - Release 2.0.0 stored the session's details in `session.details`, and a draft's edits with its
+ *   run.
+ * - Releases up to 1.4.0 gave each detail its own key. All tabs shared `session.sandbox` for the
+ *   user's run.
+ * - Releases without drafts kept an edited lesson only in the session, and an edited playlist only
+ *   in its tab.
  */
 
 import * as v from 'valibot';

@@ -1,4 +1,7 @@
-/* A run, an attempt and a draft are each stored as one value, under their id. */
+/*
+ * Defines the stored record of a run, an exercise attempt or a draft. Each is stored as a single
+ * value under its id.
+ */
 
 import * as v from 'valibot';
 import { looksLikePlaylist } from '#engine/session/lesson/playlistPlayer';

@@ -1,7 +1,10 @@
 /*
- * A link holds only the current branch. The other branches and the undo history are stored beside it.
- * What Redo brings back is stored with the branches, because a full storage may drop the undo history.
- * Each branch is written without the actions that it shares with the link, or with one that is written before it.
+ * Serializes the parts of a saved run that its link does not hold. A link has only the current
+ * branch, so the other branches and the undo history are stored beside it.
+ *
+ * The redo steps are stored with the branches, because the undo history may be dropped when storage
+ * is full. Each branch is written without the actions that it shares with the link or with a branch
+ * written before it.
  */
 
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';

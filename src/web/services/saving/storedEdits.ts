@@ -1,4 +1,7 @@
-/* The edits of a lesson are stored with their run, in whose history each has its place among the actions. */
+/*
+ * Serializes the user's edits to a lesson. They are stored with the lesson's run, because edits and
+ * actions share one undo history, in which their order must be kept.
+ */
 
 import * as v from 'valibot';
 import { adoptLesson, type CopiedStop, copyLesson } from '#engine/history/copyLesson';

@@ -1,4 +1,7 @@
-/* A tab's state says which run the tab shows. It holds that run itself only if the run has no record. */
+/*
+ * Reads a tab's stored state, which says which run the tab shows. The state normally has only the
+ * run's id. It contains the run itself only if the run has no saved record.
+ */
 
 import * as v from 'valibot';
 import { parseStored } from '../safeStorage.ts';

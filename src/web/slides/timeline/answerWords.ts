@@ -1,4 +1,7 @@
-/* A run that comes before the promise is taught calls the reply to a prepare an answer. Accessible names stay. */
+/*
+ * Rewords the diagrams of lessons that have not introduced promises yet, so that the reply to a
+ * prepare is called an "answer". Accessible names are not changed.
+ */
 
 import type { LogCell, LogGridModel } from '../../diagrams/log/types.ts';
 import type { LabelPart, TimelineArrow } from '../../diagrams/timeline/types/marks.ts';

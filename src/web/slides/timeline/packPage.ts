@@ -1,6 +1,7 @@
 /*
- * Finds one scale for several slides. Each slide is packed by itself, and every step then gets the
- * most room that any of them needs there. Labels that are never shown together thus share their room.
+ * Finds one horizontal scale for the timelines of several consecutive slides. Each slide is laid
+ * out by itself, and every event then gets the most space that any slide needs at that event.
+ * Labels that are never shown together can therefore use the same space.
  */
 
 import { min } from 'd3-array';

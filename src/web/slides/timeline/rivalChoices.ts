@@ -1,4 +1,7 @@
-/* Where two values are chosen in one slot, a slide's timeline marks both choices, however long ago the first was. */
+/*
+ * Marks both choices in a slide's timeline when two values are chosen in one slot, however long ago
+ * the first was chosen.
+ */
 
 import { getSlotFacts } from '#engine/safety/recordFacts';
 import type { Snapshot } from '#engine/scenario/run';

@@ -1,4 +1,7 @@
-/* Names the rounds on a slide as the sandbox names its bands, but tells no more than the slide does. */
+/*
+ * Adds titles and results to the rounds in a slide's timeline, worded as in the sandbox. It leaves
+ * out any value or result that the slide hides.
+ */
 
 import { sort } from 'd3-array';
 import { hasSucceeded, isMessageOf } from '#engine/narration/facts/bands/activities';

@@ -1,4 +1,7 @@
-/* Places what stands in a strip: the numbers above it, and each server's chips or band. */
+/*
+ * Lays out a strip, which is a column of the log that compresses several slots. It places the slot
+ * numbers above the strip, and each server's small markers ("chips") or continuous bar inside it.
+ */
 
 import { bisectLeft, bisectRight, range, rollups, sum } from 'd3-array';
 import { clamp } from '#lib/geometry';

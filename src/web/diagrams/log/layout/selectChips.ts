@@ -1,10 +1,11 @@
 /*
- * Chooses the columns of a running log whose held slots do not fit as cells. The slots that matter
- * most stay cells. The others are chips, which narrow until all of them fit.
+ * Chooses the columns of a live run's log when its unforgotten slots do not all fit as full cells.
+ * The most important slots stay cells. The others become chips (narrow markers without text), which
+ * shrink until all of them fit:
  *
- *          0    5    10   15   20     24
- *   S1  ▒▒▌▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮ [b=6]
- *   S3  ▒▒▌▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯ [   ]
+ * slot   0    5    10   15   20     24
+ * S1  ▒▒▌▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮▮ [b=6]
+ * S3  ▒▒▌▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯▯ [   ]
  */
 
 import { pairs, sort, sum } from 'd3-array';

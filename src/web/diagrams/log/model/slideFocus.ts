@@ -1,4 +1,7 @@
-/* Gives a slide's log one subject. Whole columns fade and single cells are outlined, so that equal cells of a column keep equal fills. */
+/*
+ * Emphasizes the part of the log that a slide is about. It fades whole columns and only outlines
+ * single cells, so that cells with the same state in one column keep the same fill.
+ */
 
 import type { ScriptHighlightTarget } from '#engine/scenario/format/index';
 import { getCellText, type LogCell, type LogColumn, type LogGridModel } from '../types.ts';

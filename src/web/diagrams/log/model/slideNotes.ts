@@ -1,4 +1,4 @@
-/* The notes under the log that only slides have. */
+/* Writes the notes under the log that appear only on slides. */
 
 import type { MinReason } from '#engine/narration/facts/facts';
 import { findMinFormula, findMinReason } from '#engine/narration/facts/slots/minFacts';

@@ -1,4 +1,4 @@
-/* Hands the log's layout to its stylesheets. */
+/* Converts the log's layout into inline styles and CSS custom properties for its stylesheets. */
 
 import type { CSSProperties } from 'react';
 import { getSumSpacing } from '../layout/fitMinSum.ts';

@@ -1,4 +1,7 @@
-/* The slider's track as a map of the run: a segment for each request, and a line under each outage. */
+/*
+ * Builds the model of the playback slider's track, which gives an overview of the run. The track
+ * has a segment for each request, and a line under each outage.
+ */
 
 import { greatest } from 'd3-array';
 import type { BranchRecords } from '#engine/history/branchRecords';

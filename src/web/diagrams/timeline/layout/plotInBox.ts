@@ -1,4 +1,7 @@
-/* Joins the pixels of a timeline's container to the em of its layout. */
+/*
+ * Converts the size of a timeline's container, in pixels, into a font size and the layout options,
+ * which are in em.
+ */
 
 import type { Size } from '#lib/geometry';
 import type { SharedRows } from '../../rowScale.ts';

@@ -1,4 +1,7 @@
-/* A puzzle's picture names each value of its goal at least once, however little room it has. */
+/*
+ * Makes a puzzle's timeline name each value in the puzzle's goal at least once, however little
+ * space there is.
+ */
 
 import { flattenCondition } from '#engine/scenario/evaluateCondition';
 import type { Condition } from '#engine/scenario/format/index';

@@ -1,4 +1,7 @@
-/* Which messages a puzzle's picture needs, besides those that any timeline draws. */
+/*
+ * Lists the messages that a puzzle's timeline must draw in addition to those that every timeline
+ * draws.
+ */
 
 import type { TracedMessage } from '#engine/history/runTrace';
 import { countSent } from '#engine/history/traceQueries';

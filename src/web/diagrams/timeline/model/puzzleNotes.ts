@@ -1,4 +1,7 @@
-/* What a puzzle's lanes say about events that the player reasons about, and that no arrow shows. */
+/*
+ * Adds notes to the servers' lanes in a puzzle's timeline, for events that the player needs to know
+ * about but that no arrow shows.
+ */
 
 import type { Violation } from '#protocols/api/properties/property';
 import { VOCABULARIES } from '#protocols/shared/vocabulary';

@@ -1,4 +1,7 @@
-/* Which stretch of time the picture of the timers shows, and which timers it draws whole. */
+/*
+ * Chooses the time range that the timeline shows when it draws timers to scale, and which timers it
+ * draws in full.
+ */
 
 import { groups, max, min } from 'd3-array';
 import type { TracedRequest } from '#engine/history/runTrace';

@@ -1,4 +1,4 @@
-/* What the user has entered in *Set up a log*, and the edits that change it. */
+/* The contents of the *Set up a log* form, and the functions that edit them. */
 
 import { max, range } from 'd3-array';
 import type { CellPlace } from '#coursework/log-setup/log';

@@ -1,4 +1,8 @@
-/* Where the waiting messages of a picture can be clicked. Each is in one box or in one fold. */
+/*
+ * Finds the click targets for the undelivered messages in the timeline of the *Be the network*
+ * game. Each such message is either in one box of a visible column, or in one placeholder for
+ * collapsed columns.
+ */
 
 import type { Box } from '#lib/geometry';
 import { getTextWidth } from '../../../diagrams/textWidth.ts';

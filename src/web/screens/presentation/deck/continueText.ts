@@ -1,6 +1,7 @@
 /*
- * A sheet cannot scroll. Text that is too long for it shrinks, and then continues on further sheets.
- * Where a line ends is known only after layout, so this works on copies of the drawn elements.
+ * Fits long text onto exported slides, which cannot scroll. Text that is too long first shrinks,
+ * and then continues on additional slides. Line breaks are known only after the browser's layout,
+ * so this works on copies of the rendered elements.
  */
 
 import { shrinkToFit } from '../../../slides/FittedHeading.tsx';

@@ -1,14 +1,15 @@
 /*
- * Makes the arrows fit a given width. `packSteps.ts` says how wide they are with certain labels, and
- * this file gives up one thing after another until the focus fits:
+ * Fits the timeline's arrows into a given width. `packSteps.ts` computes how wide the arrows are
+ * with a given set of labels. This file tries the following, in order, until the events in focus
+ * (the recent ones that must stay visible) fit:
  *
- *   1. inline labels      accept 1.S1 a=x
- *   2. stacked labels     the same in two rows
- *   3. brief labels       accept a=x
- *   4. fewer labels
- *   5. arrows closer together, and then the beginning of the focus
+ * 1. inline labels      accept 1.S1 a=x
+ * 2. stacked labels     the same text in two rows
+ * 3. brief labels       accept a=x
+ * 4. fewer labels
+ * 5. moving the arrows closer together, and then cutting off the first events in focus
  *
- * The past gets the width that is left.
+ * Earlier events get the width that is left.
  */
 
 import { binarySearchFirst } from '#lib/binarySearch';

@@ -1,4 +1,7 @@
-/* Puts the closed bands and the open one side by side, on one axis. */
+/*
+ * Lays out the timeline's bands (its sections, one for each round) side by side on one axis. One
+ * band is open (wide and fully labelled), and the others are closed (narrow).
+ */
 
 import { sort } from 'd3-array';
 import { scaleLinear } from 'd3-scale';

@@ -1,6 +1,7 @@
 /*
- * A slide's rounds are drawn behind arrows that already stand, so a label near a round's edge may
- * reach into the next one, where it would be read as part of that round.
+ * Keeps each label of a slide's timeline inside its own round. The rounds' backgrounds are added
+ * after the arrows have been placed. A label near a round's edge may therefore reach into the next
+ * round, where it would be read as part of that round.
  */
 
 import { least } from 'd3-array';

@@ -1,4 +1,7 @@
-/* Places the bands' grounds, titles and results, and the few labels of the closed ones. */
+/*
+ * Places the background, title and result of each band (a section of the timeline that shows one
+ * round). It also places the few message labels of the closed (narrow) bands.
+ */
 
 import { cross, sort } from 'd3-array';
 import type { Box } from '#lib/geometry';

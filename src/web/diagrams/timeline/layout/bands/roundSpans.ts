@@ -1,4 +1,7 @@
-/* The widths that a slide's rounds need for their texts, since pale arrows alone are packed too closely for them. */
+/*
+ * Computes the minimum widths that the rounds on a slide need for their texts. A round with only
+ * pale (unimportant) arrows would otherwise be packed too narrowly for those texts.
+ */
 
 import { max } from 'd3-array';
 import type { TimelineBand } from '../../types/bands.ts';

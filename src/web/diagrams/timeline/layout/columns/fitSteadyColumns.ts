@@ -1,7 +1,8 @@
 /*
- * The widths of columns in which the user clicks. What a mark says must not move them, so all panels
- * have the usual width while they fit, then all narrow at once, and only then do the oldest fold.
- * All lengths are in em.
+ * Computes the column widths for the *Be the network* game. The user clicks inside these columns,
+ * so they must not move when the text in a box changes. All columns have the usual width as long as
+ * they fit. After that they all narrow at once, and only then are the oldest collapsed. All lengths
+ * are in em.
  */
 
 import { sum } from 'd3-array';

@@ -1,4 +1,4 @@
-/* The bars above the columns, which name the slots. */
+/* Places the bars that name the slots above the columns of the timeline. */
 
 import type { Box } from '#lib/geometry';
 import type { Column, ColumnsModel } from '../../types/columns.ts';

@@ -1,4 +1,7 @@
-/* The headings may take the usual places of other labels, which then search further. */
+/*
+ * Searches a wider area for the timeline labels that have no good position. This is needed because
+ * the phases' headings may take the usual positions of other labels.
+ */
 
 import { cross, least } from 'd3-array';
 import { getParts } from '../../types/marks.ts';

@@ -1,4 +1,7 @@
-/* The room that a round's phases need along the axis, which `packSteps.ts` keeps for them. */
+/*
+ * Computes the width that a round's phases need along the timeline's axis, so that `packSteps.ts`
+ * can reserve it.
+ */
 
 import { cross } from 'd3-array';
 import type { TimelinePhase } from '../../types/marks.ts';

@@ -1,4 +1,7 @@
-/* The log shows only where Min is now, so the lanes say when it had to wait and when it moved on. */
+/*
+ * Adds notes to the servers' lanes in the timeline that say when Min had to wait and when it
+ * advanced. The log cannot show this, because it has only the current Min.
+ */
 
 import { getStanding } from '#engine/history/traceQueries';
 import type { Band } from '#engine/narration/facts/bands/divideIntoBands';

@@ -1,4 +1,7 @@
-/* What all bands of one picture need to know about its messages. It is computed once for the picture. */
+/*
+ * Collects the facts about messages that all bands (the timeline's sections, one for each round)
+ * need. They are computed once for the whole timeline.
+ */
 
 import { group, groups } from 'd3-array';
 import { type Attempt, getAttemptAt } from '#engine/history/attemptTrace';

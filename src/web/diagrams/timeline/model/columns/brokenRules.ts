@@ -1,4 +1,7 @@
-/* Marks the cause of a harm or, while there is no harm, the first broken rule. */
+/*
+ * Marks in the *Ballots* view the event that caused a wrong outcome, such as two values being
+ * chosen. If there is no wrong outcome yet, it marks the first broken protocol rule.
+ */
 
 import { getLapse } from '#engine/history/traceQueries';
 import type { Contest } from '#engine/narration/facts/ballots/contest';

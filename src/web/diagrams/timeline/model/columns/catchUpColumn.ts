@@ -1,4 +1,7 @@
-/* The column of *Instances* for decisions that servers learn too late to stand in their instance's own column. */
+/*
+ * Builds the column of the *Instances* view for decisions that servers learn too late to be shown
+ * in their instance's own column.
+ */
 
 import { groups, max, sort } from 'd3-array';
 import type { DecisionEvent } from '#engine/history/slotTrace';

@@ -1,7 +1,10 @@
 /*
- * A leader's election serves all slots, so it belongs to a slot's contest only if the slot had to
- * wait for it. A caption may cite another one. Drawn as an election, its promises report what they
- * hold for the slot above them, and the new leader is not seen to ignore a vote of another slot.
+ * Adds the leader elections that a caption cites to the *Ballots* view of a slot.
+ *
+ * A leader's election serves all slots, so a slot's view normally includes it only if the slot had
+ * to wait for it. A caption may still cite a message of another election. Drawing that message as
+ * part of its election makes the promises report their votes for the displayed slot. Otherwise the
+ * new leader could seem to ignore a vote that belongs to another slot.
  */
 
 import type { TracedMessage } from '#engine/history/runTrace';

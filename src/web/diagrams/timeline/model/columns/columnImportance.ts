@@ -1,4 +1,7 @@
-/* The order in which the columns of *Instances* are folded. Folding spares what the user did and what came of it. */
+/*
+ * Ranks the columns of the *Instances* view, to decide which are hidden first when space is short.
+ * The columns that show the user's actions and their effects are hidden last.
+ */
 
 import type { DecisionEvent } from '#engine/history/slotTrace';
 import { findLagOf } from '#engine/narration/facts/slots/catchUps';

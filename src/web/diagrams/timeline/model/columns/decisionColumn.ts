@@ -1,5 +1,8 @@
 import { isCopy } from '#engine/narration/facts/ballots/contest';
-/* The column of *Ballots* in which servers learn the slot's value. It also shows who was told in vain. */
+/*
+ * Builds the column of the *Ballots* view in which servers learn the slot's value. The column also
+ * shows the decision messages that did not reach their receivers.
+ */
 
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import type { DecisionEvent } from '#engine/history/slotTrace';

@@ -1,4 +1,7 @@
-/* A caption may rest on a message that no column shows, such as a replica's proposal. It then gets one for as long as the caption stays. */
+/*
+ * Adds a temporary column to the timeline for a message that the caption refers to but no column
+ * shows, such as a replica's proposal. The column stays for as long as the caption does.
+ */
 
 import { groups } from 'd3-array';
 import type { TracedMessage } from '#engine/history/runTrace';

@@ -1,4 +1,7 @@
-/* A column of *Ballots* for one broadcast: its heading, a mark for each acceptor, and a footer with the result. */
+/*
+ * Builds the column of the *Ballots* view for one prepare or accept broadcast. It has a heading, a
+ * box for each acceptor's response, and a footer with the result.
+ */
 
 import { countSlotEvents } from '#engine/history/traceQueries';
 import type { AcceptorResponse, BallotPhase } from '#engine/narration/facts/ballots/phases';

@@ -1,6 +1,7 @@
 /*
- * A long contest has more phases than a picture has room for, and most of them change nothing.
- * These rules find the phases that explain its result, so that the layout folds the others first.
+ * Ranks the phase columns of the *Ballots* view. A slot with many competing ballots has more phases
+ * than fit, and most of them change nothing. These rules find the phases that explain the slot's
+ * result, so that the layout hides the others first.
  */
 
 import type { Contest, ContestBallot } from '#engine/narration/facts/ballots/contest';

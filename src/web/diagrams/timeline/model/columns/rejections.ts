@@ -1,4 +1,7 @@
-/* What a proposer's machine did with the rejections that reached it. */
+/*
+ * Determines what a proposer did with the rejections that it received, from the rules that its
+ * state machine fired.
+ */
 
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import type { ContestBallot } from '#engine/narration/facts/ballots/contest';

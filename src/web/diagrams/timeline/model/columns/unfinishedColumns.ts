@@ -1,4 +1,7 @@
-/* The columns of *Instances* for proposals that have led to no decision, or not yet. */
+/*
+ * Builds the columns of the *Instances* view for proposals that have not led to a decision, either
+ * because they failed or because they are still running.
+ */
 
 import { groups } from 'd3-array';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';

@@ -1,4 +1,7 @@
-/* Turns a drawn sheet into a slide: its words stay text, and its diagrams become one picture. */
+/*
+ * Converts a slide that is rendered in the page (a "sheet") into a slide for a .pptx file. Its text
+ * stays editable text, and its diagrams become a single image.
+ */
 
 import type { Box } from '#lib/geometry';
 import { captureElement } from '../../../../dialogs/share/image-export/captureImage.ts';

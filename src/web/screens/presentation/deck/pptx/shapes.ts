@@ -1,4 +1,4 @@
-/* The shapes on a slide, in DrawingML (ECMA-376). */
+/* Writes the shapes of a .pptx slide as DrawingML (ECMA-376). */
 
 import type { Box } from '#lib/geometry';
 import { escapeXml, escapeXmlAttribute } from '#lib/xml';

@@ -1,6 +1,9 @@
 import type { Box } from '#lib/geometry';
 
-/* A slide of a .pptx. Lengths are in px of a sheet, and colours are six hexadecimal digits. */
+/*
+ * Types that describe a slide of a .pptx file. Lengths are in CSS pixels of the slide as it is
+ * rendered in the page, and colours are six hexadecimal digits.
+ */
 
 export interface TextRun {
   readonly text: string;

@@ -1,4 +1,7 @@
-/* The smallest presentation that has real titles, alt texts and notes (ECMA-376). */
+/*
+ * Writes a .pptx file (ECMA-376). It contains only the parts that are needed for real slide titles,
+ * alt texts and speaker notes.
+ */
 
 import { strToU8, type Zippable, zipSync } from 'fflate';
 import type { Box, Size } from '#lib/geometry';
