@@ -1,9 +1,9 @@
 import { Session } from 'node:inspector/promises';
 
 /**
- * Does some work, and returns how often it called the functions of `src`. Unlike a time, that
+ * Runs `work` and returns how many calls it made to functions in `src`. Unlike a timing, that
  * number is the same on every machine.
- * @param name counts only the functions of this name
+ * @param name if given, only functions with this name are counted
  */
 export async function countCalls(work: () => void, name?: string): Promise<number> {
   const inspector = new Session();

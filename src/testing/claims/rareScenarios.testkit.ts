@@ -15,13 +15,18 @@ const start = (peer: string, value = 'A', seq = 0) => ({ start: { peer, seq, val
 const propose = { propose: { peer: 'S1', value: 'A' } };
 const lost = (peer: string) => [{ kill: { peer, storage: 'lost' } }, { restart: peer }];
 
-/** A server runs for leader after two checks without a heartbeat. */
+/**
+ * Returns the script steps that make a server start an election: two heartbeat checks without a
+ * heartbeat.
+ */
 const runs = (peer: string) => [1, 2].map(() => ({ fire: { peer, timer: 'heartbeatCheck' } }));
 
-/** S1 becomes the leader of three servers, with manual delivery. */
+/** Script steps that make S1 the leader of three servers, under manual message delivery. */
 const LEADS = [...runs('S1'), from('S1', 'p1a', 'S2'), from('S2', 'p1b', 'S1')];
 
-/** A duplicate of C1's first request arrives after its second call has returned. */
+/**
+ * A script in which a duplicate of C1's first request arrives after its second call has returned.
+ */
 const LATE_COPY = [
   append('x'),
   { duplicate: { kind: 'request', to: 'S1' } },
@@ -35,7 +40,10 @@ const LATE_COPY = [
 
 export const LATE_DUPLICATE_SCENARIO = scenario(LATE_COPY, { clerks: 1 });
 
-/** S1 has decided and announced slots 1 and 2; S3 has heard nothing about slot 1. */
+/**
+ * A scenario in which S1 has decided and announced slots 1 and 2, but S3 has heard nothing about
+ * slot 1.
+ */
 export const MISSED_SLOT_SCENARIO = scenario(
   [
     ...LEADS,
@@ -57,7 +65,7 @@ export const MISSED_SLOT_SCENARIO = scenario(
 
 const manual = (...script: readonly unknown[]) => scenario(script, { delivery: 'manual' });
 
-/** Basic Paxos, including acceptors that lose their state. */
+/** Scenarios for rare situations in basic Paxos, including acceptors that lose their state. */
 const BASIC_SCENARIOS: readonly Scenario[] = [
   LATE_DUPLICATE_SCENARIO,
   // A reply to a proposer that has crashed in the meantime.
@@ -236,7 +244,7 @@ const PMMC_SCENARIOS = [
   ),
 ];
 
-/** The regression scenarios that show rare rules. */
+/** The regression scenarios in which rarely used protocol rules fire. */
 const REGRESSIONS = [
   'adopted-twice',
   'empty-replica-is-not-taught',
@@ -250,7 +258,10 @@ const REGRESSIONS = [
   'pre-vote-leader-without-majority',
 ].map((name) => getBundledScenarios('../../src/engine/scenario/regressions').load(`${name}.json`));
 
-/** S3 hears nothing until an accept brings it a log of several slots. */
+/**
+ * Scenarios in which S3 hears nothing until an accept arrives with an attached log of several
+ * slots.
+ */
 const MERGED_LOG_SCENARIOS = [2, 3].map((slots) => {
   const round = [propose, from('S1', 'p2a', 'S2'), from('S2', 'p2b', 'S1')];
   return scenario(
@@ -264,7 +275,10 @@ const MERGED_LOG_SCENARIOS = [2, 3].map((slots) => {
   );
 });
 
-/** S1 loses its round while timers are manual, so no backoff is announced. */
+/**
+ * A scenario in which S1's ballot is rejected while timers fire only manually, so the caption
+ * announces no backoff.
+ */
 const LOST_ROUND_SCENARIO = scenario(
   [
     start('S1'),

@@ -42,32 +42,44 @@ function findFile(rule: AnyRule): string {
   return `src/testing/claims/${name}.testkit.ts`;
 }
 
-/** The claim for a rule's sentence under a bug, if a bug is enabled and that claim holds. */
+/**
+ * Returns the rule's entry in `BUG_CLAIMS` if a bug is enabled, the sentence matches that entry,
+ * and all its checks hold. Otherwise it returns undefined.
+ */
 function findTrueBugClaim(rule: AnyRule, sentence: string, seen: ObservedEvent) {
   const claim = seen.after.world.broken?.length ? BUG_CLAIMS[rule] : undefined;
   const heard = claim && matchPhrases(claim, sentence, seen.me, 'papers');
   return heard?.phrases.every(([, isSo]) => isSo(seen, heard.said)) ? claim : undefined;
 }
 
-/** Checks event descriptions and tracks which phrases were used. */
+/**
+ * Checks that the sentences which describe fired protocol rules are true, and tracks which of the
+ * expected phrases have been used.
+ */
 export class SentenceChecker {
   sentences = 0;
   private readonly said = new Set<ClaimPhrase>();
   private readonly wrong = new Map<string, string>();
 
-  /** One example of each sentence that was false or had no claim. */
+  /**
+   * The failures so far, each with one example sentence. A sentence fails if it is false or matches
+   * no expected wording.
+   */
   get falsehoods(): readonly string[] {
     return [...this.wrong].map(([what, example]) => `${what}, said as “${example}”`);
   }
 
-  /** The phrases that were never used. */
+  /** The expected phrases that no sentence has used so far. */
   get unsaid(): readonly string[] {
     return Object.entries(RULE_CLAIMS).flatMap(([rule, claim]) =>
       claim.flat().flatMap((phrase) => (this.said.has(phrase) ? [] : [`${rule} “${phrase[0]}”`])),
     );
   }
 
-  /** Applies an event and checks its description. */
+  /**
+   * Applies an event to a snapshot, checks the sentences that describe the event, and returns the
+   * next snapshot.
+   */
   step(run: Run, before: Snapshot, event: ClusterEvent): Snapshot {
     const { state, record } = run.step(before, event);
     for (const ruleSentence of getRuleSentences(event, record, before, state))
@@ -75,7 +87,10 @@ export class SentenceChecker {
     return state;
   }
 
-  /** A sentence makes the same claim in the DSLabs vocabulary as in that of the papers. */
+  /**
+   * Checks that one sentence is true, and that it makes the same claim in the DSLabs vocabulary as
+   * in the vocabulary of the Paxos papers.
+   */
   judge({ rule, sentence, inDslabs, seen }: RuleSentence): void {
     this.sentences++;
     const claim = findTrueBugClaim(rule, sentence, seen) ?? RULE_CLAIMS[rule];
@@ -92,7 +107,10 @@ export class SentenceChecker {
   }
 }
 
-/** The description of one fired rule, and the state to check it against. */
+/**
+ * The sentence that describes one fired protocol rule, in both vocabularies, and the event to check
+ * it against.
+ */
 export interface RuleSentence {
   readonly rule: AnyRule;
   readonly sentence: string;
@@ -119,7 +137,10 @@ function getRuleSentences(
   }));
 }
 
-/** All rule descriptions up to the end of the script. */
+/**
+ * Runs a scenario to the end of its script, and returns the sentence for every protocol rule that
+ * fired.
+ */
 export function collectRuleSentences(scenario: Scenario): readonly RuleSentence[] {
   const run = createRun(scenario);
   const lesson: RuleSentence[] = [];

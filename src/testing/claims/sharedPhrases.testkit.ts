@@ -4,7 +4,10 @@ import type { ClaimPhrase, PlaceholderValues } from './phrases.testkit.ts';
 
 // Phrases shared by several sentences.
 
-/** Matches "its own" or "S4’s", and checks that this server did it. */
+/**
+ * Returns the caption phrases "its own …" and "S4’s …" for `what`, such as a vote. Each is checked
+ * by calling `didIt` with the server that it names.
+ */
 export const senderPhrases = (
   what: string,
   didIt: (seen: ObservedEvent, who: Address, stated: PlaceholderValues) => boolean,
@@ -17,7 +20,8 @@ export const senderPhrases = (
 ];
 
 /**
- * Matches "2 of the 3 it needs".
+ * Returns the caption phrase for a count of replies, such as "2 of the 3 it needs", with a check of
+ * both numbers.
  * @param counted returns the number of replies counted so far
  */
 export const tallyPhrases = (counted: (seen: ObservedEvent) => number): readonly ClaimPhrase[] => [
@@ -27,7 +31,10 @@ export const tallyPhrases = (counted: (seen: ObservedEvent) => number): readonly
   ],
 ];
 
-/** Also matches replies that arrive after the majority is reached. */
+/**
+ * Returns the phrases of `tallyPhrases`, plus one for a reply that arrives after the majority has
+ * been reached.
+ */
 export const overflowingTallyPhrases = (
   counted: (seen: ObservedEvent) => number,
 ): readonly ClaimPhrase[] => [

@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { getLogProgress } from '#engine/snapshot/logMarkers';
 
-/** The slots of a list such as "1 to 4 and 6". */
+/** Parses a list such as "1 to 4 and 6" into its slot numbers. */
 export const listSlots = (names) =>
   [...names.matchAll(/(\d+)(?: to (\d+))?/g)].flatMap(([, first, last = first]) =>
     range(Number(first), Number(last) + 1),

@@ -1,4 +1,7 @@
-/* What an outcome says of slow servers and of a lease's end. The claims replay the run by themselves. */
+/*
+ * Checks what the caption at the end of a run says about slow servers and about the end of a lease.
+ * The checks replay the run themselves.
+ */
 
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { getPresenter } from '#protocols/registry/presenters';
@@ -15,7 +18,7 @@ const isAbout = (ms, micros) => Math.abs(Number(ms) - micros / 1000) <= 0.5;
 const getLastAnswered = ({ facts }) =>
   facts.calls.toSorted((a, b) => (a.returnRank ?? -1) - (b.returnRank ?? -1)).at(-1);
 
-/** The states that follow if the user does nothing. */
+/** Yields the next `count` snapshots after `from`, assuming that the user does nothing. */
 function* simulate({ record }, from, count) {
   const { run } = record.getCurrentRun();
   let now = from;
@@ -30,7 +33,9 @@ function took(run, ms) {
   return isAbout(ms, returnedAt - calledAt);
 }
 
-/** Whether the latest call takes this long in a world whose servers are not slow. */
+/**
+ * Whether the latest answered call would have taken about `ms` milliseconds if no server were slow.
+ */
 function usuallyTakes(run, ms) {
   const { clerk, id, calledAt } = getLastAnswered(run);
   const findCall = ({ facts }) => facts.calls.find((one) => one.clerk === clerk && one.id === id);
@@ -44,7 +49,10 @@ function usuallyTakes(run, ms) {
   return false;
 }
 
-/** Whether a majority of servers that are not slow has voted for the last call in one ballot. */
+/**
+ * Whether a majority of all servers, counting only those that are not slow, has voted for the
+ * latest answered call in one ballot.
+ */
 function haveOthersVoted(run) {
   const value = encodeOperation(getLastAnswered(run));
   const ballots = run.slots.flatMap((slot) => slot.ballots);
@@ -56,7 +64,10 @@ function haveOthersVoted(run) {
   );
 }
 
-/** Checks that a slow leader stays the only one. Returns the messages that the network then carries. */
+/**
+ * Simulates ahead to check that a slow leader stays the only leader. Returns the messages sent in
+ * that time, or an empty list if the check fails.
+ */
 function watchLeader(run, name) {
   const [leader] = toServers(name);
   const future = [...simulate(run, run.snapshot, 600)];
@@ -66,7 +77,7 @@ function watchLeader(run, name) {
   return stays && listSlow(run).includes(leader) ? later : [];
 }
 
-/** The steps after which a server has a valid lease. */
+/** Returns the steps of the run after which the named server holds a valid lease. */
 const listLeased = (run, name) =>
   run.steps.filter(({ index }) => {
     const { state } = run.record.snapshotAt(index).world.nodes[toServers(name)[0] - 1];

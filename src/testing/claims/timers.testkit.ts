@@ -1,4 +1,7 @@
-/* What an outcome says of timers. `timerClaims.slow.test.ts` also changes the timeouts, and compares each number with its bar. */
+/*
+ * Checks what the caption at the end of a run says about timers. `timerClaims.slow.test.ts` also
+ * varies the timeouts, and compares each number with the timer's bar in the timeline.
+ */
 
 import { getTimeouts } from '#engine/snapshot/timeouts';
 import { getMessageCategory } from '#protocols/registry/messages';

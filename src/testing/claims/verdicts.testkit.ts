@@ -1,4 +1,4 @@
-// A failure must tell a false caption from one whose new wording has no claim yet.
+// A test failure must distinguish a false caption from one whose new wording has no check yet.
 
 export const describeFalseClaim = (text: string): string => `“${text}” is false in this run.`;
 
@@ -6,9 +6,9 @@ const describeMissingClaim = (text: string, file: string): string =>
   `No claim matches “${text}”. Add or reword one in src/testing/claims/${file}.`;
 
 /**
- * A text is true if any claim that matches it holds.
+ * Checks a caption's text against a run. The text is true if any claim that matches it holds.
  * @param claims pairs of a pattern and a check, which takes the run and the pattern's groups
- * @returns nothing for a true text, and otherwise one line that says what is wrong
+ * @returns an empty list for a true text, and otherwise one line that says what is wrong
  */
 export function checkClaims(text: string, claims, run, file: string): string[] {
   const matching = claims.filter(([pattern]) => pattern.test(text));

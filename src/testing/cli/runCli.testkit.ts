@@ -2,7 +2,7 @@ import { vi } from 'vitest';
 
 export interface CliOutput {
   readonly status: number;
-  /** Of standard output. */
+  /** The lines that the command wrote to standard output. */
   readonly lines: readonly string[];
   readonly errors: string;
 }

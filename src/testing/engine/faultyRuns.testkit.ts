@@ -6,7 +6,10 @@ import { openTestSandbox } from './session/sandbox.testkit.ts';
 
 export const PROTOCOLS = ['basic', 'multi', 'pmmc'] as const;
 
-/** Each kind of outage of a server, with its repair. */
+/**
+ * For each kind of outage, a function that returns the event that takes a server out and the event
+ * that repairs it.
+ */
 export const OUTAGES = {
   crash: (node) => [
     { type: 'crash', node },
@@ -24,7 +27,10 @@ export const OUTAGES = {
   'cut link': (node, [from]) => [{ type: 'cut', link: { from, to: node } }, { type: 'heal' }],
 };
 
-/** A new run of the sandbox that is played without its session, which is many times faster. */
+/**
+ * Creates a new sandbox run and returns functions that drive its branch directly. Bypassing the
+ * session makes it many times faster.
+ */
 export function openBareRun(options) {
   const { session, state } = openTestSandbox(options);
   const { scenario } = state();
@@ -59,7 +65,7 @@ export function openBareRun(options) {
     snapshot: branch.snapshotAt(at),
     vocabulary: 'papers' as const,
   });
-  /** The session with the run so far, as a link would open it. */
+  /** Loads the run so far into the session, as opening a link would, and returns the session. */
   async function open() {
     await session.openRunPath(scenario, null, branch.runPath(), branch.eventIndex, null);
     return session;
@@ -68,7 +74,10 @@ export function openBareRun(options) {
   return { branch, servers, act, step, wait, call, put, sourceAt, open };
 }
 
-/** One or two faults at any moment of a request, some more requests, the repairs and a last request. */
+/**
+ * Plays and returns a random run with one or two faults, each at any moment of a request. Some more
+ * requests follow, then the repairs and a last request.
+ */
 export function playFaultyRun(protocol, seed, hasFreeChecks = false) {
   const pick = createPicker(protocol, seed);
   const run = openBareRun({ protocol, peers: pick(4) === 0 ? 5 : 3, hasFreeChecks });

@@ -4,7 +4,7 @@ import { getSlotView as getMultiSlotView } from '#protocols/multi/presenter/lead
 import type { SlotView } from '#protocols/shared/leaderViewModels';
 import type { Address } from '#simulator/address';
 
-/** What a server of Multi-Paxos holds for one slot. */
+/** Returns what a Multi-Paxos server holds for one slot. */
 export function getSlotView(snapshot: Snapshot, server: Address, slot: number): SlotView {
   return getMultiSlotView(getServerContext(snapshot, server), slot);
 }

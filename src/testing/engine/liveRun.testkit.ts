@@ -2,7 +2,11 @@ import { equal, ok } from 'node:assert/strict';
 import { digestSnapshot } from '#engine/scenario/sharing/digests';
 import { createTestSession } from './session/session.testkit.ts';
 
-/** A session's run, with the user's requests and faults at their event indexes. */
+/**
+ * Returns what is needed to repeat a session's run: its scenario, and the user's requests and
+ * faults with their event indexes. The result also has the hash of the current snapshot, for
+ * comparison.
+ */
 export function describeRun({ session, state }) {
   const { trace, snapshot, eventIndex, scenario } = state();
   const moments = [...trace.requests.map((one) => one.eventIndex), ...trace.actions];
@@ -10,7 +14,10 @@ export function describeRun({ session, state }) {
   return { trace, eventIndex, scenario, actions, digest: digestSnapshot(snapshot) };
 }
 
-/** Steps through a new run, and makes each action when its turn has come. */
+/**
+ * Steps through a new run, performs each action at its event index, and returns the hash of the
+ * final snapshot.
+ */
 export function digestOfLiveRun({ scenario, actions, eventIndex }) {
   const { session, state } = createTestSession(scenario);
   session.playback.electFirstLeader();

@@ -2,7 +2,10 @@ import { range } from 'd3-array';
 import { openRun } from './narration/clicks.testkit.ts';
 import { createFaults, createPicker } from './randomFaults.testkit.ts';
 
-/** Sends requests between random faults in the sandbox, and calls `visit` at every stop. */
+/**
+ * Plays a sandbox run with requests between random faults, and calls `visit` after each press of
+ * *Next phase*.
+ */
 export function playWithFaults(
   { protocol, seed, peers, picture = 'messages', holds = false },
   visit,

@@ -1,16 +1,25 @@
-/* The faults of generated runs in the sandbox. A sweep picks among those that leave its checks meaningful. */
+/*
+ * The faults that generated sandbox runs can inject. Each test picks only among the faults that
+ * leave its checks meaningful.
+ */
 
 import { keyedHash, randomIntBetween } from '#lib/random';
 import { describeMessage } from '#protocols/registry/presenters';
 
-/** Returns a function that picks an item of a list, or a number below a count. The keys determine all its picks. */
+/**
+ * Returns a seeded random function that picks an item of a list, or a number below a count. The
+ * same `keys` always give the same sequence of picks.
+ */
 export function createPicker(...keys) {
   let draws = 0;
   const draw = (count) => randomIntBetween(keyedHash(...keys, draws++), 0, count - 1);
   return (choices) => (Array.isArray(choices) ? choices[draw(choices.length)] : draw(choices));
 }
 
-/** Each fault strikes a random target unless it is given one, and does nothing if there is none. */
+/**
+ * Returns functions that inject faults into a run, and repair them. Each fault picks a random
+ * target unless it is given one, and does nothing if there is none.
+ */
 export function createFaults(getWorld, act, pick) {
   const servers = getWorld().nodes.map(({ address }) => address);
   const listOthers = (node) => servers.filter((one) => one !== node);
@@ -22,7 +31,10 @@ export function createFaults(getWorld, act, pick) {
     if (wires.length > 0) act({ type: 'drop', wire: pick(wires).id });
   }
 
-  /** Gives each message in flight one of these fates, of which null leaves it alone. */
+  /**
+   * Applies a random action from `fates`, such as 'drop' or 'hold', to each message in flight that
+   * passes `isTarget`. A null entry leaves the message alone.
+   */
   function disturbMessages(fates, isTarget = (_view) => true) {
     for (const { id, message } of getWorld().wires) {
       const type = pick(fates);
@@ -38,7 +50,7 @@ export function createFaults(getWorld, act, pick) {
     act({ type: 'crash', node });
   }
 
-  /** Crashes a server that is up, and brings any other back. */
+  /** Crashes a server that is up, restarts one that has crashed, or resumes one that is paused. */
   function toggleServer(node = pick(servers)) {
     act({ type: { up: 'crash', crashed: 'restart', paused: 'resume' }[getStatus(node)], node });
   }
@@ -52,13 +64,16 @@ export function createFaults(getWorld, act, pick) {
     if (getStatus(node) === 'up') act({ type: 'pause', node });
   }
 
-  /** The server may lose its disk on the way down or on the way up. */
+  /** Crashes and restarts a server. It may lose its disk in either event, at random. */
   function riskDisk(node = pick(servers)) {
     act({ type: 'crash', node, storage: pick(['kept', 'kept', 'lost']) });
     act({ type: 'restart', node, storage: pick(['kept', 'lost']) });
   }
 
-  /** @param clients those that lose their way to the server too */
+  /**
+   * Partitions a server from all the other servers.
+   * @param clients the clients that are also cut off from that server
+   */
   function cutOff(node = pick(servers), clients = []) {
     if (servers.length > 1)
       act({ type: 'partition', groups: [[node], [...listOthers(node), ...clients]] });

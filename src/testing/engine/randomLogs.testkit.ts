@@ -13,24 +13,36 @@ import { createPicker } from './randomFaults.testkit.ts';
 export const LOG_PROTOCOLS = ['basic', 'multi'] as const;
 const SLOTS = 8;
 
-/** A grid from rows such as `A 1.S2 | _ | B!`, in which `!` marks a decided cell. */
+/**
+ * Builds the grid that a user would type into *Set up a log*, from one text per server such as `A
+ * 1.S2 | _ | B!`. A `!` marks a decided cell.
+ */
 export function typeLog(rows: readonly string[], others = {}) {
   const toCell = (text) => ({ text: text.trim().replace('!', ''), decided: text.includes('!') });
   return { rows: rows.map((row) => row.split('|').map(toCell)), crashed: [], ...others };
 }
 
-/** The builder's answer for a grid. */
+/**
+ * Runs `buildLog` on a typed grid. Returns the steps that lead to that log, or the reason why it
+ * cannot be built.
+ */
 export const build = (protocol, typed) =>
   runGeneratorToEnd(buildLog(typed, createLogCluster(protocol, typed.rows.length)));
 
-/** The run that begins with a grid that is known to build. */
+/**
+ * Returns a scenario that begins with the log in a typed grid. It throws if that log cannot be
+ * built.
+ */
 export function buildScenario(protocol, typed) {
   const built = build(protocol, typed);
   if ('reason' in built) throw new Error(built.reason);
   return createLogScenario(built, typed);
 }
 
-/** The grid that a user would type to copy the log on screen. It is read from the log's own cells, not by the builder's code. */
+/**
+ * Returns the grid that a user would type into *Set up a log* to copy the log on screen. It is read
+ * from the log's own cells, without any code of the log builder.
+ */
 export function copyLog(snapshot) {
   const { first } = getProtocol(snapshot.protocol);
   const { nodes } = snapshot.world;
@@ -55,8 +67,9 @@ const hasRivals = ({ rows }) =>
   );
 
 /**
- * The log at a random moment of a run with three clients, lost messages, crashes and early timeouts.
- * Seeds alternate between three and five servers, and half of them prefer a moment with rival values in a slot.
+ * Returns the log, as a typed grid, at a random moment of a run with three clients, lost messages,
+ * crashes and early timeouts. Seeds alternate between three and five servers. Half of the seeds
+ * prefer a moment with rival values in a slot.
  */
 export function sampleLog(protocol, seed) {
   const pick = createPicker(protocol, seed);
@@ -96,7 +109,10 @@ export function sampleLog(protocol, seed) {
   return pick(contested.length > 0 ? contested : logs);
 }
 
-/** A run that begins with a random log. With a leader, two seeds in three also name a server that takes over. */
+/**
+ * Creates a scenario that begins with a random log. If the protocol has a leader, two seeds in
+ * three also name a server that takes over.
+ */
 export function createRandomLogScenario(protocol, seed) {
   const log = sampleLog(protocol, seed);
   const running = range(1, log.rows.length + 1).filter((one) => !log.crashed.includes(one));

@@ -1,4 +1,7 @@
-/* Runs that stay unhealthy for as long as one likes. `npm run bench:steps` times them, and tests count their work. */
+/*
+ * Runs that stay faulty or overloaded for any chosen length. `npm run bench:steps` times them, and
+ * tests count their function calls.
+ */
 
 import { buildLog } from '#coursework/log-setup/buildLog';
 import { PRESETS, type Preset } from '#coursework/log-setup/presets';
@@ -27,19 +30,22 @@ export interface UnhealthyRun {
   readonly name: string;
   readonly protocols: readonly ProtocolName[];
   /**
-   * Plays the run, and leaves it while it is still busy.
+   * Plays the run, and returns its branch at a point where the cluster is still busy.
    * @param scale 1 for the usual length, and 10 for ten times that
    */
   play(protocol: ProtocolName, scale: number): Branch;
 }
 
-/** The usual length of a run that never ends by itself. */
+/** The number of events, at scale 1, in a run that never ends by itself. */
 const USUAL_EVENTS = 500;
-/** The usual length of a run that consists of requests. */
+/** The number of requests, at scale 1, in a run whose length is measured in requests. */
 const USUAL_REQUESTS = 50;
 const KEYS = ['a', 'b', 'c'];
 
-/** Timeouts with which no ballot lasts long enough, since a round trip takes 20 ms. */
+/**
+ * For each protocol, timeouts that cause a livelock. A round trip takes 20 ms, so no ballot lasts
+ * long enough to finish.
+ */
 const SHORT_TIMEOUTS: Readonly<Record<ProtocolName, Readonly<Record<string, number>>>> = {
   basic: { retry: 15, retryMax: 15, retryCap: 15 },
   multi: { election: 8, electionMax: 10 },
@@ -74,13 +80,13 @@ function playEvents(branch: Branch, count: number): Branch {
 const listServers = ({ snapshot }: Branch): Address[] =>
   snapshot.world.nodes.map(({ address }) => address);
 
-/** A server that does not lead. */
+/** Returns a server that is not a leader. */
 function findFollower(branch: Branch): Address {
   const leaders = getLeaders(branch.snapshot.world);
   return listServers(branch).findLast((server) => !leaders.includes(server)) as Address;
 }
 
-/** Gives a client so many Puts, as *Send many requests…* does. */
+/** Queues `count` Puts at a client, as *Send many requests…* does. */
 function sendPuts(branch: Branch, client: number, count: number, servers: Address[]): void {
   const node = branch.snapshot.world.clerks[client]?.address as Address;
   const calls = Array.from({ length: count }, (_, i) => {
@@ -93,7 +99,7 @@ function sendPuts(branch: Branch, client: number, count: number, servers: Addres
 /** The most requests that *Send many requests…* sends at once. */
 const MAX_BATCH = 200;
 
-/** Has the first client's Puts answered, in batches. */
+/** Sends `count` Puts from the first client, in batches, and plays until all are answered. */
 function playPuts(branch: Branch, count: number, servers: Address[]): void {
   for (let sent = 0; sent < count; sent += MAX_BATCH) {
     sendPuts(branch, 0, Math.min(MAX_BATCH, count - sent), servers);
@@ -101,14 +107,20 @@ function playPuts(branch: Branch, count: number, servers: Address[]): void {
   }
 }
 
-/** Plays so many Puts, and then the beginning of a further batch, which is the same at any length. */
+/**
+ * Plays `count` Puts, and then the first 200 events of one more batch. That ending is the same
+ * whatever `count` is, so runs of different lengths can be compared.
+ */
 function playLoad(branch: Branch, count: number, servers = listServers(branch)): Branch {
   playPuts(branch, count, servers);
   sendPuts(branch, 0, USUAL_REQUESTS, servers);
   return playEvents(branch, 200);
 }
 
-/** A run in which one server has been down for so many requests, and that server. */
+/**
+ * Crashes a follower and then plays this many requests. Returns the run's branch and the crashed
+ * server.
+ */
 export function playWithCrashedServer(protocol: ProtocolName, requests: number): [Branch, Address] {
   const branch = openSandbox(protocol);
   const crashed = findFollower(branch);

@@ -2,8 +2,8 @@ import { test } from 'vitest';
 import { scaleCount } from './scale.testkit.ts';
 
 /**
- * Declares a test of generated cases in both tiers: the fast tier checks a thirtieth of `count`, and
- * the slow tier as many as its scale allows.
+ * Declares a test of generated cases twice, for the fast and the slow test tier. The fast tier
+ * checks a thirtieth of `count`, and the slow tier checks `count` times `TEST_SCALE`.
  * @param check called with the number of cases to check
  */
 export function testCases(

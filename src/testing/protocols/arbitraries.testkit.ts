@@ -64,7 +64,7 @@ export const learnerEvent = fc.oneof(
   { weight: 1, arbitrary: clear },
 );
 
-/** A valid learner state: everything garbage-collected has been executed. */
+/** Generates a valid learner state, in which every garbage-collected slot has been executed. */
 const log = fc
   .record({ decided: mapOf(value), executed: few, cleared: few })
   .map(({ decided, executed, cleared }) => ({

@@ -10,7 +10,10 @@ export function getFiredRules(effects: readonly Effect<unknown>[]): string[] {
   return effects.flatMap((effect) => (effect.type === 'explain' ? [effect.rule] : []));
 }
 
-/** "+name min..max" for a timer set, "-name" for one cancelled. */
+/**
+ * Formats the timer effects as text: "+name min..max" for a timer that is set, and "-name" for one
+ * that is cancelled.
+ */
 export function formatTimerEffects(effects: readonly Effect<unknown>[]): string[] {
   return effects.flatMap((effect) => {
     if (effect.type === 'setTimer') return [`+${effect.name} ${effect.after.join('..')}`];

@@ -23,10 +23,10 @@ import { ballot } from './shared/ballot.testkit.ts';
 
 // Text notation for Multi-Paxos tests. Logs: "1=a 3=c"; votes: "1=1.S1:a".
 
-/** Parses "1=a 3=c". */
+/** Parses a log written as slots and values, such as "1=a 3=c". */
 export const log = (text = ''): IntMap<Value> => slots(text, (value) => value);
 
-/** Parses "1=1.S1:a 2=2.S3:b". */
+/** Parses votes written as slot, ballot and value, such as "1=1.S1:a 2=2.S3:b". */
 export const votes = (text = ''): IntMap<Vote> =>
   slots(text, (vote) => {
     const [number = '', value = ''] = vote.split(':');
@@ -56,7 +56,10 @@ export function showSlots<T>(map: IntMap<T>, showMessage: (held: T) => string): 
 
 const of = (number: Ballot | null) => formatBallot(number);
 
-/** Formats a role message on one line; "#2" is its attempt or heartbeat number. */
+/**
+ * Formats a message of a Multi-Paxos role on one line. A suffix such as "#2" is its attempt or
+ * heartbeat number.
+ */
 export function showMessage(roleMessage: MultiRoleMessage): string {
   switch (roleMessage.kind) {
     case 'p1a':
@@ -84,7 +87,10 @@ export function showMessage(roleMessage: MultiRoleMessage): string {
   }
 }
 
-/** "S2: p1a 1.S1 #0" for each network message and "here: clear 3" for each local one, in order. */
+/**
+ * Formats the sent messages in order: like "S2: p1a 1.S1 #0" for a network message, and like "here:
+ * clear 3" for a message to another role on the same server.
+ */
 export function showSent(effects: readonly Effect<MultiRoleMessage>[]): string[] {
   return effects.flatMap((effect) => {
     if (effect.type !== 'send') return [];
@@ -97,9 +103,12 @@ export function showSent(effects: readonly Effect<MultiRoleMessage>[]): string[]
 export const getBugsById = (ids: readonly string[]) =>
   MULTI_BUGS.filter(({ id }) => ids.includes(id));
 
-/** Multi-Paxos servers without a key/value service. */
+/** A test cluster of Multi-Paxos servers without a key/value service. */
 export class MultiTestCluster extends TestNetwork<MultiServer, MultiMessage, MultiCall> {
-  /** @param bugs the ids of the enabled bugs */
+  /**
+   * Creates a cluster of `servers` servers.
+   * @param bugs the ids of the enabled bugs
+   */
   constructor(
     servers: number,
     settings: Partial<MultiSettings> = {},
@@ -125,19 +134,22 @@ export class MultiTestCluster extends TestNetwork<MultiServer, MultiMessage, Mul
     return this;
   }
 
-  /** Times out until the server starts phase 1. Its P1As are left in flight. */
+  /** Fires the server's heartbeat check until it starts phase 1. Its P1As are left in flight. */
   campaign(server: Address): this {
     for (let i = 0; i < 3 && this.state(server).leader.value === 'following'; i++)
       this.check(server);
     return this;
   }
 
-  /** Each server's leader state. */
+  /** The state of each server's leader role, such as "following" or "leading". */
   get roles(): string[] {
     return this.states.map(({ leader }) => leader.value);
   }
 
-  /** DSLabs' status of these slots at a server: "chosen a, accepted b, empty". */
+  /**
+   * Returns the DSLabs status and the command of these slots at a server, such as "chosen a,
+   * accepted b, empty".
+   */
   status(server: Address, ...at: number[]): string {
     const state = this.state(server);
     return at
@@ -163,7 +175,7 @@ export class MultiTestCluster extends TestNetwork<MultiServer, MultiMessage, Mul
   }
 }
 
-/** S1 leads, and all follow it. */
+/** Creates a Multi-Paxos test cluster in which S1 is the leader and all other servers follow it. */
 export function createClusterWithLeader(
   servers = 3,
   settings: Partial<MultiSettings> = {},
@@ -171,5 +183,5 @@ export function createClusterWithLeader(
   return new MultiTestCluster(servers, settings).campaign(1).run();
 }
 
-/** The rules under the default settings. */
+/** The Multi-Paxos rules with the default settings and no bugs. */
 export const CORRECT_MULTI_RULES = getCorrectMultiRules(DEFAULT_MULTI_SETTINGS);

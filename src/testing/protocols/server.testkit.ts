@@ -9,7 +9,10 @@ import type { InstanceStatus } from '#protocols/shared/slotStatus';
 import type { Address } from '#simulator/address';
 import { KvTestCluster } from './shared/kvTestCluster.testkit.ts';
 
-/** Basic Paxos peers with replicas. The test controls polling. */
+/**
+ * A test cluster of basic Paxos servers that run key/value replicas. A replica polls for decisions
+ * only when the test calls `poll`.
+ */
 export class BasicKvTestCluster extends KvTestCluster<BasicKvServer, BasicCall> {
   constructor(servers: number, edition: BasicSettings['edition'] = 1) {
     super(createBasicKvServer({ ...DEFAULT_BASIC_SETTINGS, edition }), servers, {

@@ -6,7 +6,7 @@ import { type BasicSettings, DEFAULT_BASIC_SETTINGS } from '#protocols/basic/set
 import type { Address } from '#simulator/address';
 import { TestNetwork } from '../simulator/testNetwork.testkit.ts';
 
-/** Basic Paxos peers without a key/value service. */
+/** A test cluster of basic Paxos servers without a key/value service. */
 export class BasicTestCluster extends TestNetwork<Peer, BasicMessage, BasicCall> {
   constructor(servers: number, settings: Partial<BasicSettings> = {}) {
     super(createBasicPeer({ ...DEFAULT_BASIC_SETTINGS, ...settings }), servers, { retry: 40 });

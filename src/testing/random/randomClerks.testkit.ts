@@ -14,8 +14,9 @@ import { arbitraryNetwork, arbitraryTurn, pickItem } from './randomRun.testkit.t
 // Generates clerk calls for random runs and checks their results.
 
 /**
- * Mostly small clusters, occasionally up to nine servers, with a limited number of events between
- * user actions.
+ * Generates the plan of a random run with clients: its cluster, its network and its user actions.
+ * Most clusters are small, but some have up to nine servers. At most `maxEventsBefore` events
+ * precede each action.
  */
 export function arbitraryClerkPlan<V extends string>(verbs: readonly V[], maxEventsBefore: number) {
   return fc.record({
@@ -33,13 +34,16 @@ export function arbitraryClerkPlan<V extends string>(verbs: readonly V[], maxEve
 const KEYS = ['a', 'b', '__proto__'] as const;
 const OPS = ['get', 'put', 'append', 'append'] as const;
 
-/** A shuffled subset of the servers. */
+/** Returns a pseudo-random, non-empty list of servers out of `count`, determined by `pick`. */
 function serversFor(count: number, pick: number): number[] {
   const first = pick % count;
   return Array.from({ length: 1 + ((pick >> 4) % count) }, (_, i) => 1 + ((first + i) % count));
 }
 
-/** Unique values make the history as informative as possible. */
+/**
+ * Creates a pseudo-random client call whose written value is unique in the run. Unique values make
+ * the history as informative as possible for the linearizability check.
+ */
 export function createUniqueCall(
   { world, facts, protocol }: Snapshot,
   pick: number,
@@ -57,7 +61,10 @@ export function createUniqueCall(
   return { type: 'call', node, request: { type: 'call', call: { op, key, value, servers } } };
 }
 
-/** One entry per slot, from the first; undefined where nothing is chosen. */
+/**
+ * Returns the chosen value of each slot, starting at the first slot. An entry is undefined if
+ * nothing is chosen there.
+ */
 export function getChosenValues({ facts, protocol }: Snapshot): (string | undefined)[] {
   const { first } = getProtocol(protocol);
   const log: (string | undefined)[] = [];
@@ -70,8 +77,8 @@ export function getChosenValues({ facts, protocol }: Snapshot): (string | undefi
 const tagOf = ({ clerk, id }: { clerk: number; id: number }) => `${clerk}.${id}`;
 
 /**
- * Interprets the log independently of the production code: the resulting map and each operation's
- * result, ignoring duplicates.
+ * Executes a log, independently of the production code and ignoring duplicate operations. Returns
+ * the resulting key/value map and each operation's result.
  */
 function meaningOf(log: readonly (string | undefined)[], appendAnswer: AppendAnswer) {
   const map = new Map<string, string>();
@@ -94,15 +101,18 @@ export function expectLinearizable({ facts }: Snapshot): void {
   if (answer.verdict !== 'linearizable') expect({ answer, calls: facts.calls }).toBeNull();
 }
 
-/** Calls that have not returned, and clerks with queued calls. */
+/**
+ * Returns the clients' unfinished work: the calls that have not returned, and the addresses of
+ * clients with queued calls.
+ */
 export const getOutstandingCalls = ({ facts, world }: Snapshot): (ClerkCall | number)[] => [
   ...facts.calls.filter(({ returnedAt }) => returnedAt === null),
   ...world.clerks.flatMap(({ address, state }) => (state?.context.queue.size ? [address] : [])),
 ];
 
 /**
- * Every server has executed the whole log, each operation once, and every clerk's results match the
- * log.
+ * Expects that every replica has executed the whole log, each operation once, and that every
+ * client's results match the log.
  */
 export function expectLogAppliedEverywhere(
   { world, facts, protocol }: Snapshot,

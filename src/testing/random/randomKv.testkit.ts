@@ -28,7 +28,10 @@ const QUIET = [200_000, 30_000] as const;
 
 const plan = arbitraryClerkPlan([...repeatVerb(8, 'call' as const), ...COMMON_USER_VERBS], 25);
 
-/** Makes every server hear of a new instance, and so of all earlier ones. */
+/**
+ * Sends a Get to each server and runs until idle. Every server thereby hears of a new instance, and
+ * so of all earlier ones.
+ */
 function traffic(walk: CheckedWalk): void {
   for (const { address } of walk.snapshot.world.nodes) {
     const call = { op: 'get', key: 'a', value: '', servers: [address] } as const;

@@ -41,7 +41,7 @@ const plan = fc.record({
   turns: fc.array(arbitraryTurn(VERBS, 8), { minLength: 10, maxLength: 60 }),
 });
 
-/** The user action for this turn, or null if it has no target. */
+/** Returns the user action for one random turn, or null if the action has no target. */
 function getAction(
   { world }: Snapshot,
   turn: RandomTurn<(typeof VERBS)[number]>,
@@ -58,11 +58,14 @@ function getAction(
     : done(up.address, (other % 6) - 1);
 }
 
-/** All servers run basic Paxos; null for one that is down. */
+/** Returns each server's address and its basic Paxos state, which is null if the server is down. */
 const peersOf = ({ world }: Snapshot) =>
   world.nodes.map(({ address, state }) => ({ address, peer: state as BasicServerState | null }));
 
-/** Also checks every step independently of src/engine/safety. */
+/**
+ * A random run of the Paxos library that also checks agreement, validity and Min at every step,
+ * independently of `src/engine/safety`.
+ */
 class LibraryWalk extends CheckedWalk {
   private readonly proposed = new Map<number, Set<string>>();
   private readonly decided = new Map<number, string>();
@@ -87,7 +90,7 @@ class LibraryWalk extends CheckedWalk {
     if (peer.min > 1 + Math.min(...state.facts.done)) throw new Error(`Min ${peer.min} is too far`);
   }
 
-  /** Agreement and validity. */
+  /** Records a server's decision, and throws if it violates agreement or validity. */
   private noteDecision(seq: number, status: InstanceStatus): void {
     if (status.fate !== 'decided') return;
     if (!this.proposed.get(seq)?.has(status.value))
@@ -97,7 +100,7 @@ class LibraryWalk extends CheckedWalk {
     this.decided.set(seq, status.value);
   }
 
-  /** The instances in which some server is still proposing: "S1 0". */
+  /** Lists the proposers that are still active, each as server and instance, such as "S1 0". */
   roleActivity(): string[] {
     return peersOf(this.snapshot).flatMap(({ address, peer }) => {
       const driven: string[] = [];
@@ -110,7 +113,10 @@ class LibraryWalk extends CheckedWalk {
     });
   }
 
-  /** Also starts one new instance per server, which spreads its Done to all. */
+  /**
+   * Repairs all faults, and then starts one new instance on each server, which spreads that
+   * server's Done to all the others.
+   */
   override heal(): void {
     super.heal();
     for (const { address } of this.snapshot.world.nodes)

@@ -64,13 +64,13 @@ const leadersIn = (snapshot: Snapshot): number[] =>
     .filter(isMultiLeader)
     .map(({ self }) => self);
 
-/** A majority always stays alive. */
+/** Whether a majority would still be alive if one more server crashed. */
 function mayCrash({ world: { nodes } }: Snapshot): boolean {
   const up = nodes.filter(({ status }) => status !== 'crashed').length;
   return up > majoritySize(nodes.length);
 }
 
-/** Performs the turn's user action, unless it has no target. */
+/** Performs the user action of one random turn, unless the action has no target. */
 function play(walk: CheckedWalk, turn: RandomTurn<Verb>): void {
   const leader = pickItem(leadersIn(walk.snapshot), turn.pick);
   if (turn.verb !== 'leaveGap') walk.act(getAction(walk.snapshot, turn, leader));
@@ -102,7 +102,10 @@ function getAction(
   }
 }
 
-/** Sometimes one follower stays on the leader's side. */
+/**
+ * Returns a partition that separates the leader from its followers. If `other` is even, one
+ * follower stays on the leader's side.
+ */
 function cutOff({ nodes }: ClusterWorld, leader: number, other: number): UntimedClusterEvent {
   const followers = nodes.map(({ address }) => address).filter((address) => address !== leader);
   const beside = other % 2 === 0 ? followers.slice(0, 1) : [];
@@ -111,8 +114,8 @@ function cutOff({ nodes }: ClusterWorld, leader: number, other: number): Untimed
 }
 
 /**
- * All clerks call the leader at once. It proposes in consecutive slots and then fails, and its
- * first P2As are dropped.
+ * Leaves a gap in the log. All clients call the leader at once, and it proposes in consecutive
+ * slots. Its P2As for the first slot are dropped, and it is then cut off.
  */
 function leaveGap(walk: CheckedWalk, leader: number): void {
   if (walk.snapshot.world.nodes[leader - 1]?.status !== 'up') return;
@@ -135,7 +138,7 @@ function lastChosen({ facts }: Snapshot): number {
   return Math.max(slot, 0);
 }
 
-/** All calls have returned, and all that is chosen is executed everywhere. */
+/** Whether all client calls have returned, and every server has executed all chosen slots. */
 function isServed(snapshot: Snapshot): boolean {
   if (getOutstandingCalls(snapshot).length > 0) return false;
   const last = lastChosen(snapshot);
@@ -143,8 +146,8 @@ function isServed(snapshot: Snapshot): boolean {
 }
 
 /**
- * Additionally, one server leads, all others follow, and all executed slots are garbage-collected
- * everywhere.
+ * Whether `isServed` holds, one server leads, all the others follow, and every server has
+ * garbage-collected all executed slots.
  */
 function isSettled(snapshot: Snapshot): boolean {
   if (!isServed(snapshot)) return false;
@@ -157,7 +160,10 @@ function isSettled(snapshot: Snapshot): boolean {
   );
 }
 
-/** Plays random runs with these settings and passes each to the callback. */
+/**
+ * Plays random runs with the cluster settings `setUp`, and passes each to `checkWalk`. Returns how
+ * often each protocol rule fired.
+ */
 async function inRuns(
   effort: Effort,
   numRuns: number,
@@ -181,7 +187,7 @@ async function inRuns(
   return counts;
 }
 
-/** Heals the cluster, has every clerk call once more, and expects the predicate to become true. */
+/** Heals the cluster, makes every client call once more, and expects `isSo` to become true. */
 function expectHealed(walk: CheckedWalk, isSo: (snapshot: Snapshot) => boolean): void {
   walk.heal();
   for (const { address } of walk.snapshot.world.clerks)
@@ -194,7 +200,10 @@ function expectHealed(walk: CheckedWalk, isSo: (snapshot: Snapshot) => boolean):
   expectLogAppliedEverywhere(walk.snapshot, getChosenValues(walk.snapshot));
 }
 
-/** A bare majority is connected. The old leader reaches one member of it, and the other servers reach nobody. */
+/**
+ * Expects clients to be served when only a bare majority is connected. The old leader reaches one
+ * member of that majority, and the other servers reach nobody.
+ */
 function expectMajorityServes(walk: CheckedWalk): void {
   walk.heal();
   expect(walk.until(isLed, WITHIN_MS)).toBe(true);
@@ -214,7 +223,9 @@ function expectMajorityServes(walk: CheckedWalk): void {
   expect(getOutstandingCalls(walk.snapshot)).toEqual([]);
 }
 
-/** The leader of a healed cluster is not challenged any more. */
+/**
+ * Expects the leader of a healed cluster to be unchanged after another `STABLE_MS` milliseconds.
+ */
 function expectStable(walk: CheckedWalk): void {
   const leaders = leadersIn(walk.snapshot);
   const later = walk.snapshot.world.now + STABLE_MS * 1000;
@@ -224,7 +235,10 @@ function expectStable(walk: CheckedWalk): void {
 
 const isLed = (snapshot: Snapshot) => leadersIn(snapshot).length === 1;
 
-/** Some server still has the next slot that this one needs. */
+/**
+ * Whether another server still has the decision for the next slot that this server needs to
+ * execute.
+ */
 function canBeHelped(snapshot: Snapshot, { self, learner }: MultiServerState): boolean {
   const next = learner.context.executed + 1;
   return serversIn(snapshot).some(
@@ -233,8 +247,8 @@ function canBeHelped(snapshot: Snapshot, { self, learner }: MultiServerState): b
 }
 
 /**
- * All clerks have their replies, and any lagging server waits for a slot that no server has any
- * more.
+ * Whether all clients have their replies, and any server that is behind is waiting for a slot that
+ * no server has any more.
  */
 function isServedByTheRest(snapshot: Snapshot): boolean {
   const last = lastChosen(snapshot);
@@ -351,13 +365,14 @@ export function testMultiPaxos(effort: Effort): void {
       mustBe(isSettled);
       const node = 1 + (lost % cluster.peers);
       walk.act({ type: 'crash', node, storage: 'lost' });
-      // It has forgotten its ballots, and sees a higher one before it runs for leader.
+      // The server that lost its disk has forgotten its ballots. Wait for a leader, so that it sees
+      // a higher ballot before it runs for leader itself.
       mustBe(isLed);
       walk.act({ type: 'restart', node });
       walk.rest(100 + rest);
       const dead = 1 + ((node + (other % (cluster.peers - 1))) % cluster.peers);
       walk.act({ type: 'crash', node: dead });
-      // It is the first to miss the leader.
+      // The restarted server is the first to time out on the leader.
       for (let i = 0; i < 3; i++) walk.act({ type: 'fire', node, timer: HEARTBEAT_CHECK });
       call();
       mustBe(isServedByTheRest);

@@ -40,7 +40,10 @@ const VERBS = [
 ] as const;
 type Verb = (typeof VERBS)[number];
 
-/** A lease trusts clocks, and that no replica uses the number of a request twice. */
+/**
+ * The user actions that are skipped when leases are on. A lease assumes that clocks are reliable,
+ * and that no replica uses a request number twice.
+ */
 const BREAK_LEASES: readonly Verb[] = ['pause', 'fire', 'loseDisk'];
 
 const subset = fc.nat({ max: 127 });
@@ -55,7 +58,7 @@ const plan = fc.record({
   monitor: fc.constantFrom('preempted', 'promised'),
   toSelf: fc.constantFrom('call', 'message'),
   improvements: fc.subarray(['one-value', 'clearing', 'lease']),
-  /** Null: every server plays every role. */
+  /** Which servers play each role, or null if every server plays every role. */
   roles: fc.option(fc.record({ replicas: subset, leaders: subset, acceptors: subset }), {
     freq: 3,
   }),
@@ -110,7 +113,10 @@ const serversUp = ({ world }: Snapshot) =>
 const replicasUp = (snapshot: Snapshot) =>
   serversUp(snapshot).flatMap(({ replica }) => replica?.context ?? []);
 
-/** The cluster's outstanding work. */
+/**
+ * Describes the work that the cluster has yet to finish, such as "S2 is behind". The list is empty
+ * once everything is done.
+ */
 function unfinished(snapshot: Snapshot): string[] {
   const furthest = Math.max(...replicasUp(snapshot).map(({ slotOut }) => slotOut));
   const atServers = serversUp(snapshot).flatMap(({ self, replica, scouts, commanders }) =>
@@ -134,7 +140,9 @@ function callOnceMore(walk: PmmcWalk): void {
     walk.act(createUniqueCall(walk.snapshot, address, address));
 }
 
-/** The cluster catches up without a new command, and then serves new ones. */
+/**
+ * Heals the cluster, and expects it to catch up without a new command and then to serve new ones.
+ */
 function expectRecovery(walk: PmmcWalk): void {
   walk.heal(walk.retired);
   expectDone(walk, unfinished);
@@ -151,7 +159,8 @@ function expectRecovery(walk: PmmcWalk): void {
   expectLogAppliedEverywhere({ ...snapshot, facts: { ...snapshot.facts, calls } }, log, replicas);
   const applied = log.filter((value) => value === MANUAL_COMMAND).length;
   expect(applied).toBeLessThanOrEqual(byHand.length);
-  // A replica that lost its disk can take a command of its former self for its own.
+  // A replica that lost its disk can mistake a command that it proposed before the loss for a new
+  // one of its own.
   if (!byHand.includes(null))
     expect(applied).toBeGreaterThanOrEqual(
       byHand.filter((one) => !retired.has(one as number)).length,

@@ -8,35 +8,47 @@ import { NO_OP } from '#protocols/shared/value';
 import { propose } from '../engine/scenario/cluster.testkit.ts';
 import { pickItem, RuleCountingWalk } from './randomRun.testkit.ts';
 
-/** The command that is repeatedly proposed without a client. */
+/** The command that the random runs repeatedly propose directly at a replica, without a client. */
 export const MANUAL_COMMAND = 'inc';
 
-/** A non-empty subset. */
+/** Returns a non-empty subset of the addresses, determined by the bits of `pick`. */
 export function some(addresses: readonly number[], pick: number): readonly number[] {
   const chosen = addresses.filter((address) => (pick >> (address - 1)) % 2 === 0);
   return chosen.length > 0 ? chosen : [pickItem(addresses, pick) as number];
 }
 
-/** The servers named by the reconfigurations that a replica has still to get applied. */
+/**
+ * Returns the servers that are named in a replica's pending reconfigurations, whether queued or
+ * proposed.
+ */
 function namedBy({ requests, proposals }: ReplicaContext): readonly number[] {
   const pending = [...requests];
   forEachEntry(proposals, (value) => pending.push(value));
   return pending.flatMap((value) => Object.values(decodeReconfiguration(value) ?? {}).flat());
 }
 
-/** A walk through PMMC that also does what an operator does: reconfigure, switch old members off, replace a disk. */
+/**
+ * A random PMMC run that also does what an operator does: reconfigure, switch old members off and
+ * replace a disk.
+ */
 export class PmmcWalk extends RuleCountingWalk {
-  /** Switched off for good. */
+  /** The servers that have been switched off permanently. */
   readonly retired = new Set<number>();
   /**
-   * For each command proposed without a client, the replica that received it; null once that
-   * replica has lost its disk.
+   * For each command proposed without a client, the replica that received it. The entry becomes
+   * null once that replica has lost its disk.
    */
   byHand: readonly (number | null)[] = [];
-  /** Named by a reconfiguration that may be in flight, although its replica has forgotten it. */
+  /**
+   * The servers named in a reconfiguration that may still be in flight, although the replica that
+   * proposed it has lost its disk.
+   */
   private readonly named = new Set<number>();
 
-  /** Up or down, the furthest first; retired ones last among equals. */
+  /**
+   * Returns all replicas, up or down, sorted so that the one that has applied the most comes first.
+   * Among equals, retired ones come last.
+   */
   private replicas(): { address: number; replica: ReplicaContext }[] {
     const { world } = this.snapshot;
     const all = world.nodes.flatMap(({ address }) => {
@@ -91,7 +103,11 @@ export class PmmcWalk extends RuleCountingWalk {
     this.retire(absent?.address);
   }
 
-  /** Keeps the furthest replica, and the members of every configuration that has slots left or may yet come. */
+  /**
+   * Permanently switches off the servers that are no longer needed. It keeps `spared`, the replica
+   * that has applied the most, and the members of every configuration that has slots left or may
+   * yet take effect.
+   */
   private retire(spared: number | undefined): void {
     const all = this.replicas();
     const [furthest] = all;
@@ -110,7 +126,10 @@ export class PmmcWalk extends RuleCountingWalk {
     }
   }
 
-  /** Only of a server that is nothing but a replica, and not the furthest one. */
+  /**
+   * Restarts a server with an empty disk. It picks only a server whose sole role is replica, and
+   * never the replica that has applied the most.
+   */
   loseDisk(pick: number): void {
     const candidates = this.replicas()
       .slice(1)

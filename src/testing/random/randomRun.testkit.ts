@@ -11,14 +11,21 @@ import { atCurrentTime, type UntimedClusterEvent } from '../engine/scenario/clus
 
 export const RELIABLE_NETWORK = { delay: [5, 15], loss: 0, replyLoss: 0, duplicate: 0 } as const;
 
-/** `other` is an additional delay range, and `worst` the highest fault rate. */
+/**
+ * Generates random network conditions.
+ * @param other a range of delays to pick from, besides the standard ones
+ * @param worst the highest rate of loss and duplication
+ */
 export function arbitraryNetwork(other: readonly [number, number], worst: number) {
   const share = fc.constantFrom(0, 0, 0.1, worst);
   const delay = fc.constantFrom([5, 15] as const, [0, 60] as const, [10, 10] as const, other);
   return fc.record({ delay, loss: share, replyLoss: share, duplicate: share });
 }
 
-/** Lets some events happen, then performs a user action on the picked targets. */
+/**
+ * One turn of a random run. First `rest` automatic events happen, and then the user performs the
+ * action `verb`. The random numbers `pick` and `other` select its targets.
+ */
 export interface RandomTurn<V extends string> {
   readonly rest: number;
   readonly verb: V;
@@ -63,7 +70,7 @@ export const COMMON_USER_VERBS = [
 
 type UserVerb = (typeof COMMON_USER_VERBS)[number] | 'slow' | 'speedUp';
 
-/** Returns null if the action has no target. */
+/** Returns the event for one random user action, or null if the action has no target. */
 export function getUserAction(
   world: ClusterWorld,
   { verb, pick, other }: RandomTurn<UserVerb>,
@@ -141,7 +148,9 @@ function onEnvelope(
   return envelope ? { type, wire: envelope.id } : null;
 }
 
-/** Fires a pending timer with this name early. */
+/**
+ * Returns an event that fires a pending timer early, or null if no timer's name passes `isMeant`.
+ */
 export function fireTimerAction(
   { timers, nodes }: ClusterWorld,
   isMeant: (name: string) => boolean,
@@ -167,7 +176,9 @@ export interface StepResult {
   readonly record: ClusterOutcome;
 }
 
-/** Every this many steps, one is repeated on a deep copy. */
+/**
+ * How often purity is checked: one step in this many is repeated on a deep copy of its snapshot.
+ */
 const COPY_EVERY = 101;
 
 /** Steps through a run, checking that every step is pure and violates no property. */
@@ -193,7 +204,7 @@ export class CheckedWalk {
     for (let i = 0; i < max && this.natural(); i++);
   }
 
-  /** Does nothing for null. */
+  /** Performs a user action at the current time. It does nothing if `action` is null. */
   act(action: UntimedClusterEvent | null): void {
     if (action) this.step(atCurrentTime(this.snapshot.world, action));
   }
@@ -212,14 +223,19 @@ export class CheckedWalk {
   /** Override to add checks to every step. */
   protected check(_before: Snapshot, _event: ClusterEvent, _result: StepResult): void {}
 
-  /** Repeating the step on a deep copy gives the same result. */
+  /**
+   * Expects the step to give the same result when it is repeated on a deep copy of the snapshot.
+   */
   private expectPure(before: Snapshot, event: ClusterEvent, stepResult: StepResult): void {
     const copy = deepFreeze(JSON.parse(JSON.stringify(before)) as Snapshot);
     const anew = JSON.stringify(this.run.step(copy, event));
     if (anew !== JSON.stringify(stepResult)) expect(JSON.parse(anew)).toEqual(stepResult);
   }
 
-  /** Repairs everything, except for the servers that are to stay off. */
+  /**
+   * Repairs all faults of the servers and the network, except that the crashed servers in `stayOff`
+   * stay down.
+   */
   heal(stayOff: ReadonlySet<number> = new Set()): void {
     for (const { address, status } of this.snapshot.world.nodes) {
       if (status === 'crashed' && !stayOff.has(address))
@@ -279,7 +295,10 @@ export class RuleCountingWalk extends CheckedWalk {
   }
 }
 
-/** How much of the full random test suite to run. */
+/**
+ * The fraction of the full random test suite to run. It scales both the number of runs and the
+ * counts that tests expect of them.
+ */
 export class Effort {
   private readonly share: number;
   private readonly seedOffset: number;
@@ -289,7 +308,10 @@ export class Effort {
     this.seedOffset = seedOffset;
   }
 
-  /** The parameters for this share of so many runs. Failures are not shrunk, which would take minutes. */
+  /**
+   * Returns the fast-check parameters for a test that has `full` runs in the full suite. Failures
+   * are not shrunk, because that would take minutes.
+   */
   runs(full: number): { numRuns: number; seed?: number; endOnFailure: true } {
     const { seed } = fc.readConfigureGlobal();
     const numRuns = Math.ceil(full * this.share);
@@ -300,7 +322,11 @@ export class Effort {
     };
   }
 
-  /** Checks that the runs were not trivial. `full` is the least count in the full suite; a few runs only show that it occurs. */
+  /**
+   * Expects `count` to be high enough to show that the runs were not trivial. With only a few runs,
+   * it requires at most one occurrence.
+   * @param full the least count expected in the full suite
+   */
   expectAtLeast(count: number, full: number): void {
     const expected = full * this.share;
     const least = this.share >= 0.2 ? expected / 2 : Math.min(1, expected / 5);

@@ -8,16 +8,16 @@ export interface TestEnvelope<M> {
 }
 
 /**
- * Nodes of one kind and their messages, without time or randomness. Messages are delivered in
+ * A test network of servers of one kind, without time or randomness. Messages are delivered in
  * sending order or as the test directs, and timers fire only on request.
  */
 export class TestNetwork<S, M, C> {
   readonly states: S[];
-  /** In flight, oldest first. */
+  /** The messages in flight, oldest first. */
   readonly wires: TestEnvelope<M>[] = [];
-  /** Everything ever sent. */
+  /** Every message that has been sent so far. */
   readonly sent: TestEnvelope<M>[] = [];
-  /** The effects of the latest handler. */
+  /** The effects, such as sends and timers, of the handler that ran last. */
   effects: readonly Effect<M>[] = [];
   private readonly actor: Actor<S, M, C>;
   private readonly addresses: readonly Address[];
@@ -98,7 +98,7 @@ export class TestNetwork<S, M, C> {
   }
 }
 
-/** Delivers only between these servers. */
+/** Returns a filter for `TestNetwork.run` that delivers only the messages between these servers. */
 export function onlyBetween(...servers: Address[]): (envelope: TestEnvelope<unknown>) => boolean {
   return ({ from, to }) => servers.includes(from) && servers.includes(to);
 }

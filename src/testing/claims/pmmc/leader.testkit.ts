@@ -30,7 +30,10 @@ const isOwn = (seen: ObservedEvent, ballot: string) => ballot.endsWith(`.${seen.
 const isScouting = (seen: ObservedEvent) => getServerAfter(seen).leader?.value === 'scouting';
 const isPassive = (seen: ObservedEvent) => leaderOf(seen)?.adoptedIn.length === 0;
 
-/** The claims made by each description of a leader rule. */
+/**
+ * For each PMMC leader rule, the phrases that its caption may use, each with a check that the
+ * phrase is true of the event.
+ */
 export const LEADER_CLAIMS: RoleClaims<'leader'> = {
   'leader.sendScouts': [
     [

@@ -39,7 +39,10 @@ const slotsVotedIn = (seen: ObservedEvent) =>
     (slot) => seen.factsBefore(slot).ballots.length > 0,
   ).length;
 
-/** The claims made by each description of a scout or commander rule. */
+/**
+ * For each PMMC scout or commander rule, the phrases that its caption may use, each with a check
+ * that the phrase is true of the event.
+ */
 export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
   'scout.begin': singlePhraseClaim(
     '{me}’s scout for {ballot} asks {servers} to promise that ballot.',

@@ -20,7 +20,10 @@ function decisionAt(seen: ObservedEvent, slot: number) {
 const knows = (seen: ObservedEvent, slot: number, value: string) =>
   isValueShownAs(decisionAt(seen, slot), value) && seen.isChosen(slot, value);
 
-/** The value is queued, proposed or decided. */
+/**
+ * Whether the server's replica has the value among its queued requests, its proposals or its
+ * decisions.
+ */
 function holds(seen: ObservedEvent, value: string): boolean {
   const { replica } = getServerAfter(seen);
   if (!replica) return false;
@@ -31,12 +34,18 @@ function holds(seen: ObservedEvent, value: string): boolean {
   return [...requests, ...placed].some((one) => isValueShownAs(one, value));
 }
 
-/** With a lone acceptor on the same server, a replica may advance further within one event. */
+/**
+ * Whether the replica has `n` requests waiting. The check also passes if `slotOut` has moved,
+ * because a replica with the only acceptor on its own server may advance further within one event.
+ */
 const hasWaiting = (seen: ObservedEvent, n: number) =>
   getServerAfter(seen).replica?.context.requests.length === n ||
   getSlotOut(seen) !== getServerBefore(seen).replica?.context.slotOut;
 
-/** The claims made by each description of a replica rule. */
+/**
+ * For each PMMC replica rule, the phrases that its caption may use, each with a check that the
+ * phrase is true of the event.
+ */
 export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
   'replica.request': singlePhraseClaim(
     '{me}’s replica queues the request for {value}.',

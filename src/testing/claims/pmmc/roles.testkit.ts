@@ -33,7 +33,10 @@ export const getServerAfter = (seen: ObservedEvent, address = seen.node) =>
   serverIn(seen.after, address);
 export const getServerBefore = (seen: ObservedEvent) => serverIn(seen.before, seen.node);
 
-/** Ballots and values, formatted as in the narration. */
+/**
+ * The fields that a message is expected to have. Ballots and values are written as they appear in
+ * captions.
+ */
 type Fields = Readonly<Record<string, string | number | boolean>>;
 
 function carries(message: ClusterMessage, fields: Fields): boolean {
@@ -82,7 +85,10 @@ export const countPromises = (seen: ObservedEvent, ballot: string): number =>
 export const getSlotOut = (seen: ObservedEvent, address = seen.node): number =>
   getServerAfter(seen, address).replica?.context.slotOut ?? 0;
 
-/** Matches "slot 3" or "slots 3 to 5". */
+/**
+ * Returns the caption phrases for "slot 3" and "slots 3 to 5". Each is checked by calling `isSo`
+ * with its last slot.
+ */
 export const slotRangePhrases = (
   isSo: (seen: ObservedEvent, last: number) => boolean,
 ): readonly ClaimPhrase[] => [

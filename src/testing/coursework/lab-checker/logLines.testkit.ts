@@ -27,19 +27,25 @@ export function expectSingleTrace(read: ImportResult): ImportedTrace {
 
 // Converts simulated runs to the logs that a student's implementation would write.
 
-/** Which ends of a message log it. */
+/** Which end of a message writes it to the log: its sender, its receiver or both. */
 export type LoggedBy = 'both' | 'sender' | 'receiver';
 
 type Line = Readonly<Record<string, unknown>>;
 
-/** For runs without clerks. One object per line. */
+/**
+ * Converts a simulated run without clients to the log that a student's implementation would write,
+ * with one object per line.
+ */
 export function runToLogLines(run: RecordedRun, written: LoggedBy = 'both'): Line[] {
   const peers = run.initial.world.nodes.length;
   const lines = [...iterateSteps(run)].flatMap((step) => linesOf(step, written));
   return [{ kind: 'cluster', peers }, ...run.initial.world.nodes.flatMap(begun), ...lines];
 }
 
-/** A lone server promises its own ballot before the first event. */
+/**
+ * Returns the log line for a promise that a server already holds in its initial state, if any. The
+ * only server of a cluster promises its own ballot before the first event.
+ */
 function begun({ address, state }: StepWithBefore['before']['world']['nodes'][number]): Line[] {
   const ballot = state && getProtocolOf(state).getPromises(state)[0]?.[1];
   if (!ballot) return [];
@@ -94,7 +100,10 @@ function startLine(
 
 type Posted = StepWithBefore['outcome']['posted'];
 
-/** Duplicates made by the network have no send. */
+/**
+ * Whether a posted message was really sent, and is not a duplicate made by the network. Such
+ * duplicates get no send line in the log.
+ */
 function isOriginal({ wire: envelope }: Posted[number], index: number, posted: Posted): boolean {
   const isSame = (other: Posted[number]) =>
     other.wire.message === envelope.message && other.wire.to === envelope.to;
@@ -151,7 +160,10 @@ function votesOf(state: ServerState | null): Line[] {
   return state && 'learner' in state ? voteLines(state.acceptor.context.accepted) : [];
 }
 
-/** Logs a server's function calls to itself as messages, along with its decisions. */
+/**
+ * Returns the log lines for a rule that fired inside a server. A function call between the server's
+ * own roles is logged as a message to itself, and a decision gets a line too.
+ */
 function insideLines(
   rule: string,
   because: RuleFacts,

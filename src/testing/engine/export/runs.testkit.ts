@@ -16,7 +16,7 @@ import {
 // Runs for export tests: random ones with random user actions, and ones with texts meant to break a
 // format.
 
-/** Adds each event's outcome to a generated run. */
+/** Converts a generated run to a `RecordedRun`, by replaying each event to get its outcome. */
 export function toRecordedRun({ run, events, snapshots }: InteractiveRun): RecordedRun {
   const steps = events.map((event, i): RecordedStep => {
     const { state, record } = run.step(snapshots[i] as InteractiveRun['snapshots'][0], event);
@@ -25,18 +25,21 @@ export function toRecordedRun({ run, events, snapshots }: InteractiveRun): Recor
   return { scenario: run.scenario, initial: run.initial, steps };
 }
 
-/** Runs of both protocols, with and without clerks, including user actions. */
+/**
+ * Generates random runs of basic Paxos and Multi-Paxos, with and without clients, including user
+ * actions.
+ */
 export const anyRun: fc.Arbitrary<RecordedRun> = fc
   .tuple(arbitraryCluster, arbitraryDelayedTurns(16, 10))
   .map(([cluster, turns]) =>
     toRecordedRun(playInteractiveRun(scenarioWithCluster(cluster), turns)),
   );
 
-/** Lists only the rules that fired. */
+/** Describes a step by its event type and the ids of the rules that fired, without any prose. */
 export const describeByRuleIds: StepDescriber = ({ event, outcome }) =>
   [event.type, ...outcome.explanations.map(({ rule }) => rule)].join(' ');
 
-/** Texts with special meaning in at least one format. */
+/** Texts that have a special meaning in at least one export format, for testing escaping. */
 export const HOSTILE_TEXTS: readonly string[] = [
   '<img src=x onerror=alert(1)>',
   '</script><script>alert(1)</script>',
@@ -58,7 +61,10 @@ export const HOSTILE_TEXTS: readonly string[] = [
   '',
 ];
 
-/** A run in which clerks put this value under this key, append it once more, and read what is there. */
+/**
+ * Records a run in which clients put `value` under `key`, append it once more, and then read the
+ * key.
+ */
 export function createKvRun(
   value: string,
   protocol: 'basic' | 'multi' = 'basic',
@@ -73,7 +79,7 @@ export function createKvRun(
   return recordRun(scenario([...ready, ...calls], { protocol, clerks: 2 }));
 }
 
-/** A run without clerks in which a server is given such a value. */
+/** Records a run without clients in which S1 is asked to propose `value`. */
 export function createStartRun(value: string): RecordedRun {
   const script = [{ start: { peer: 'S1', seq: 0, value } }, { run: 200 }];
   return recordRun(scenario(script));
@@ -87,7 +93,7 @@ export function roundTripUtf8(text: string): string {
 
 export const getByteSize = ({ text }: ExportResult) => encoder.encode(text).length;
 
-/** Keeps the order within each group. */
+/** Groups the items by key, and keeps their order within each group. */
 export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>();
   for (const item of items) {

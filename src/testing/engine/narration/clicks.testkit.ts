@@ -13,7 +13,10 @@ export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
 
 export const listBandNames = ({ bands }) => bands.map(({ band }) => getBandName(band));
 
-/** A new run in the sandbox that is stepped by hand, and plays quickly when it is left to rest. */
+/**
+ * Opens a new run in the sandbox and returns functions that drive it. The run advances only when
+ * the test steps it or calls `rest`, which plays it quickly until it is idle.
+ */
 export function openRun(options) {
   const sandbox = openTestSandbox(options);
   const { session, state, frames } = sandbox;
@@ -39,14 +42,20 @@ export function openRun(options) {
     step(count = 1): void {
       for (let i = 0; i < count; i++) session.playback.step();
     },
-    /** Returns whether the run came to rest. */
+    /**
+     * Plays the run until playback pauses by itself, and returns whether that happened within
+     * `maxFrames` frames.
+     */
     rest(maxFrames = 1000): boolean {
       session.playback.setSpeed(1);
       session.playback.autoplay();
       for (let i = 0; i < maxFrames && state().playing; i++) frames(1);
       return !state().playing;
     },
-    /** Presses Next phase until nothing more happens but garbage collection. Returns each stop. */
+    /**
+     * Presses *Next phase* until nothing but garbage collection is left, at most `count` times.
+     * Returns the event index and the caption at each pause.
+     */
     goByPhase(count = 100) {
       const stops = [];
       while (stops.length < count && findStopToPlay({ ...session.record, ...state() })) {
@@ -56,23 +65,31 @@ export function openRun(options) {
       }
       return stops;
     },
-    /** The view that the button beside the switch offers, or null. */
+    /**
+     * Returns the timeline view that the button beside the view switch suggests, or null if it
+     * suggests none.
+     */
     offer: () => findBetterPicture(state()),
-    /** By default, of the picture that the page shows. */
+    /**
+     * Builds the timeline's model for a view. By default that is the view that the page is showing.
+     */
     model: (picture?) => buildSandboxTimeline(session, picture),
     layout: (picture?, box = LOW_BOX) =>
       layOutSandboxTimeline(session, box, buildSandboxTimeline(session, picture)),
   };
 }
 
-/** Calls `visit` now and after each press of Next phase, with the number of presses so far. */
+/** Calls `visit` now and after each press of *Next phase*, with the number of presses so far. */
 export function visitStops(run, visit) {
   let presses = 0;
   do visit(presses);
   while (presses++ < 100 && run.goByPhase(1).length > 0);
 }
 
-/** A Put that is paused just after one of the clicks of `listClicks`. */
+/**
+ * Opens a run, sends a Put, and pauses just after one of the crashes or drops that `listClicks`
+ * returns.
+ */
 export function openClickedRun({ protocol, peers, steps, event }) {
   const run = openRun({ protocol, peers });
   run.call();
@@ -81,7 +98,10 @@ export function openClickedRun({ protocol, peers, steps, event }) {
   return run;
 }
 
-/** During a Put, each server is crashed at each event. A message is dropped once, just after it is sent. */
+/**
+ * Lists the faults that a user can cause with one click during a Put. It includes a crash of each
+ * server at each event, and a drop of each message just after it is sent.
+ */
 export function listClicks(protocol, peers) {
   const run = openRun({ protocol, peers });
   run.call();

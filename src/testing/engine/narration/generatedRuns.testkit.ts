@@ -1,11 +1,17 @@
-/* Runs with overlapping requests and several faults each, as a lecturer might improvise them. */
+/*
+ * Generates runs with overlapping requests and several faults each, as a lecturer might improvise
+ * them.
+ */
 
 import { listTimeoutEvents } from '#engine/snapshot/timeouts';
 import { describeMessage } from '#protocols/registry/presenters';
 import { createPicker } from '../randomFaults.testkit.ts';
 import { openRun } from './clicks.testkit.ts';
 
-/** Plays a run by hand, and calls `visit` at each stop and after each action. The seed decides its size, requests and faults. */
+/**
+ * Plays a random run, and calls `visit` after each fault and each press of *Next phase*. The seed
+ * decides the cluster's size, the requests and the faults.
+ */
 export function playImprovisedRun(protocol, seed, visit) {
   const pickIndex = createPicker(protocol, seed);
   const pick = (items) => items[pickIndex(items.length)];

@@ -22,19 +22,22 @@ import { createLossyWorld, createTestKernel, parseVote } from './mutants.testkit
 
 export const BASIC_MESSAGE_TRAITS = { identityOf: getBasicMessageIdentity, isReply: isBasicReply };
 
-/** A partial description of one instance at the server under test. */
+/**
+ * A short description of one Paxos instance at the server under test. Omitted fields have their
+ * initial values.
+ */
 interface Record {
   readonly promised?: string;
-  /** "1.S1:x" */
+  /** The acceptor's vote, written as ballot and value, such as "1.S1:x". */
   readonly vote?: string;
   readonly learned?: string;
   /** The proposer's current ballot. */
   readonly ballot?: string;
-  /** The value it proposes. */
+  /** The value that the proposer is asking the acceptors to accept. */
   readonly asks?: string;
-  /** Whose promises it has counted. */
+  /** The servers whose promises the proposer has counted. */
   readonly promises?: readonly number[];
-  /** Whose votes it took for a majority. */
+  /** The servers whose votes the proposer treated as a majority when it decided. */
   readonly decidedBy?: readonly number[];
 }
 
@@ -47,20 +50,26 @@ interface Sketch {
 
 export interface BasicMutant {
   readonly breaks: string;
-  /** Other properties that this step unavoidably violates. */
+  /**
+   * The ids of other safety properties that this faulty step unavoidably violates, besides
+   * `breaks`.
+   */
   readonly also?: readonly string[];
   readonly by: string;
-  /** S1 before and after it received a message about `seq` (default 0) or restarted. */
+  /**
+   * The state of S1 before the step, and `is` is its state afterwards. In the step, S1 receives a
+   * message about the instance `seq` (0 by default), or restarts.
+   */
   readonly was: Sketch;
   readonly is: Sketch;
   readonly seq?: number;
-  /** The step is a restart, with or without a disk. */
+  /** Set if the step is a restart of S1, with or without its disk. */
   readonly restart?: 'disk' | 'no disk';
-  /** The step is this application call instead. */
+  /** Set if the step is this call from the application, instead of the delivery of a message. */
   readonly calls?: BasicCall;
-  /** The messages it sends, alternately to S2 and S3. */
+  /** The messages that S1 sends in the step, alternately to S2 and S3. */
   readonly says?: readonly BasicMessage[];
-  /** The facts of instance 0 before the step. */
+  /** The history variables of instance 0 before the step. */
   readonly known?: Partial<SlotFacts>;
   readonly done?: readonly number[];
 }
@@ -77,7 +86,10 @@ function peerOf({ records = {}, done, min = 0, max = 9 }: Sketch): ServerState {
 
 const made = new Map<string, unknown>();
 
-/** Interns equal values, as real steps preserve the identity of unchanged data. */
+/**
+ * Returns one shared object for all equal values. Real steps also preserve the identity of
+ * unchanged data.
+ */
 function once<T>(value: T): T {
   const key = JSON.stringify(value);
   const known = (made.get(key) ?? value) as T;
@@ -85,7 +97,10 @@ function once<T>(value: T): T {
   return known;
 }
 
-/** A default instance with the row's overrides. */
+/**
+ * Builds the full state of a Paxos instance from its short description, with defaults for the
+ * omitted fields.
+ */
 function recordOf(record: Record) {
   const self = { address: 1, servers: [1, 2, 3], timers: {} };
   const blank = defaultPeer.start(self).state;
@@ -112,7 +127,10 @@ function recordOf(record: Record) {
 
 const ballotIn = (text: string | undefined): Ballot | null => (text ? once(ballot(text)) : null);
 
-/** A synthetic step in which S1 receives a message and ends in the row's state. */
+/**
+ * Builds the faulty step that a mutant describes. S1 receives a message, handles a call or
+ * restarts, and goes from the state `was` to the state `is`.
+ */
 export function createMutantStep({
   was,
   is,

@@ -27,7 +27,10 @@ export function createTestRandom(seed: number): TestRandom {
 
 type Interval = readonly [call: number, end: number | null];
 
-/** Shorthands for hand-written histories: `put('C1', 'x', '1', [0, 2])`. */
+/**
+ * Builds a Put for a hand-written history, as in `put('C1', 'x', '1', [0, 2])`. The last argument
+ * holds the times of the call and the return.
+ */
 export function put(client: string, key: string, value: string, at: Interval): PutOperation {
   return { client, op: 'put', key, value, call: at[0], return: at[1] };
 }
@@ -65,13 +68,15 @@ export interface HistoryShape {
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;
-  /** Percent of the calls whose answer is lost. */
+  /** The percentage of calls whose reply is lost. */
   readonly pending: number;
-  /** Values to draw from; null gives each operation a unique value. */
+  /**
+   * The values from which operations pick at random, or null to give each operation a unique value.
+   */
   readonly values: readonly string[] | null;
-  /** To draw from; by default some of each. */
+  /** The kinds of operation to pick from at random. By default, all kinds occur. */
   readonly kinds?: readonly HistoryOperation['op'][];
-  /** Percent of appends that return the key's new value; none by default. */
+  /** The percentage of appends that return the key's new value. The default is 0. */
   readonly told?: number;
 }
 
@@ -151,7 +156,10 @@ function answered(
   return { ...operation, result: swaps };
 }
 
-/** The same history with one answer or one interval changed. */
+/**
+ * Returns a copy of the history in which one random operation has a different result or different
+ * times.
+ */
 export function tamperWithHistory(
   random: TestRandom,
   history: readonly HistoryOperation[],

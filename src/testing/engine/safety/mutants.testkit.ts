@@ -14,13 +14,13 @@ import { checkStep } from './safetyChecker.testkit.ts';
 
 // Shared helpers for property tests.
 
-/** "1.S1:x" */
+/** Parses a vote written as ballot and value, such as "1.S1:x". */
 export function parseVote(text: string) {
   const [number = '', value = ''] = text.split(':');
   return { ballot: ballot(number), value };
 }
 
-/** Chosen by S2 and S3. */
+/** Builds the record that a value such as "1.S1:x" was chosen by the votes of S2 and S3. */
 export const chosen = (text: string) => ({ ...parseVote(text), at: 0, acceptors: [2, 3] });
 export const voted = (text: string, ...acceptors: number[]) => ({ ...parseVote(text), acceptors });
 
@@ -29,14 +29,14 @@ export const getViolationIds = (violations: readonly Violation[]) =>
 
 type TestKernel = Kernel<ServerState, ClusterMessage, ClusterCall>;
 
-/** A kernel for any server actor, correct or buggy. */
+/** Creates a simulator kernel for any server actor, correct or buggy. */
 export function createTestKernel(server: object, post: object): TestKernel {
   return createKernel(server as never, post as MessageTraits<ClusterMessage>);
 }
 
 const STORM = { delay: [1, 60], loss: 0.2, replyLoss: 0.1, duplicate: 0.1 } as const;
 
-/** A cluster on an unreliable network. */
+/** Creates the initial state of a cluster whose network delays, loses and duplicates messages. */
 export function createLossyWorld(kernel: TestKernel, { servers = 3, seed = 1 } = {}): ClusterWorld {
   const config = { servers, seed, delivery: 'auto', storage: 'durable', timerMs: {} } as const;
   return kernel.initial({ ...config, weather: STORM }) as ClusterWorld;
@@ -49,7 +49,7 @@ type UntimedAction = ClusterEvent extends infer E
     : never
   : never;
 
-/** Runs a cluster and records all violations. */
+/** Runs a cluster, checks the safety properties after each event, and records all violations. */
 export class CheckedRun {
   world: ClusterWorld;
   facts: HistoryVariables;

@@ -12,16 +12,17 @@ import type { BudgetKind } from '#engine/safety/explorer/stateSpace';
 import { canonicalJson } from '#lib/json';
 
 /**
- * The simplest possible reference search: it copies whole states and keeps a `Set` of their JSON.
- * It shares only the definition of a system with the explorer.
+ * The result of the simplest possible search, against which the model checker is tested. That
+ * search copies whole states and keeps a `Set` of their JSON. It shares only the definition of a
+ * system with the model checker.
  */
 export interface NaiveResult {
   readonly states: number;
   readonly generated: number;
-  /** BFS levels, the initial state being level 1. */
+  /** The number of levels of the breadth-first search. The initial state is level 1. */
   readonly depth: number;
   readonly broken: string | null;
-  /** Steps to the violation. */
+  /** The number of steps from the initial state to the violation, or 0 if there is none. */
   readonly steps: number;
 }
 
@@ -133,7 +134,7 @@ const BUDGET_OF: Readonly<Partial<Record<MoveKind, BudgetKind>>> = {
   call: 'calls',
 };
 
-/** All enabled steps. */
+/** Returns every step that is possible in this state, each with the state that it leads to. */
 export function naiveSteps<N, M, G>(
   system: ActorSystem<N, M, G>,
   world: NaiveWorld<N, M, G>,
@@ -141,7 +142,10 @@ export function naiveSteps<N, M, G>(
 ): Successor<N, M, G>[] {
   const successors: Successor<N, M, G>[] = [];
 
-  /** A copy of the state with this budget's counter incremented; null if the budget is used up. */
+  /**
+   * Returns a copy of the state that has used one more of a limited kind of step, such as a crash
+   * or a lost message. Returns null if that limit is already reached.
+   */
   function copyAfter(budget: BudgetKind | undefined): NaiveWorld<N, M, G> | null {
     if (budget === undefined) return structuredClone(world);
     const used = (world.counts[budget] ?? 0) + 1;

@@ -2,9 +2,10 @@ import type { ActorSystem } from '#engine/safety/explorer/actorSystem';
 import { isJsonEqual } from '#lib/json';
 
 /**
- * Calls every function twice, with frozen arguments and then with copies. The explorer caches
- * results, so handlers must not mutate, keep state or use randomness.
- * @throws Error during the search, naming the function
+ * Wraps a system so that each of its functions is called twice, with frozen arguments and then with
+ * copies, and must return equal results. The model checker caches results, so handlers must not
+ * mutate, keep state or use randomness.
+ * @throws Error during the search, naming the function that is not pure
  */
 export function withPurityChecked<N, M, G>(system: ActorSystem<N, M, G>): ActorSystem<N, M, G> {
   const checked = {

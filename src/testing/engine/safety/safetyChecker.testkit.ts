@@ -4,7 +4,7 @@ import type { Violation } from '#protocols/api/properties/property';
 import type { ObservedStep } from '#protocols/api/world';
 import { getProtocolOf } from '#protocols/registry/protocols';
 
-/** The violations so far, with those of this step added. */
+/** Checks the safety properties for one step, and returns `violations` with any new ones added. */
 export function checkStep(
   violations: readonly Violation[],
   step: ObservedStep,

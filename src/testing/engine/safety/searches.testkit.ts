@@ -28,7 +28,10 @@ export function runModelSearch(model: RowModel, options: Options = {}): SearchRe
   return runSearch(createModelSpace(model), options);
 }
 
-/** The commonly published figures: distinct states, generated states, depth. */
+/**
+ * Returns the three figures that model checkers usually publish for a search: distinct states,
+ * generated states and depth.
+ */
 export function getSearchCounts({ states, generated, depth }: Counted): number[] {
   return [states, generated, depth];
 }

@@ -5,7 +5,10 @@ import { getBundledScenarios } from './bundledScenarios.testkit.ts';
 
 const readJson = (file: string) => JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8'));
 
-/** The bundled files that have a challenge, or are named as if they had one, apart from the puzzles. */
+/**
+ * Returns the bundled exercises: the scenario files that have a `challenge` but are not puzzles,
+ * and all files with "-exercise" in their name.
+ */
 export function getBundledExercises(): (readonly [file: string, scenario: Scenario])[] {
   const { load } = getBundledScenarios('.');
   return readdirSync('public/scenarios', { recursive: true, encoding: 'utf8' })

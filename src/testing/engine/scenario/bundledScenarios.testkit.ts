@@ -4,7 +4,7 @@ import { decodeScenario, type Scenario } from '#engine/scenario/format/index';
 import type { Snapshot } from '#engine/scenario/run';
 import { runToVerdict } from '#engine/scenario/verdict';
 
-/** The bundled scenarios of one folder, by file name. */
+/** Access to the bundled scenarios of one folder, by file name. */
 export interface BundledScenarios {
   readonly files: readonly string[];
   load(name: string): Scenario;

@@ -5,7 +5,8 @@ import { getSlotStatus } from '#protocols/registry/serverQueries';
 import type { InstanceStatus } from '#protocols/shared/slotStatus';
 
 /**
- * Parses a scenario with the same decoder as files, so omitted fields get the format's defaults.
+ * Builds a test scenario from a script. It goes through the same decoder as a file, so omitted
+ * fields get the format's defaults.
  */
 export function scenario(script: readonly unknown[], cluster: object = {}): Scenario {
   const base = { protocol: 'basic', peers: 3 };
@@ -59,7 +60,10 @@ export const done = (node: number, seq: number): UntimedClusterEvent => ({
   request: { type: 'done', seq },
 });
 
-/** "decided x", "pending", "forgotten" or "crashed" for each server. */
+/**
+ * Returns each server's status in the instance `seq`: "decided x", "pending", "forgotten" or
+ * "crashed".
+ */
 export function getStatuses(world: ClusterWorld, seq: number): string[] {
   return world.nodes.map(({ state }) => (state ? shown(getSlotStatus(state, seq)) : 'crashed'));
 }

@@ -2,7 +2,10 @@ import { decodeScenario, type Scenario } from '#engine/scenario/format/index';
 
 const deliver = (kind: string, from: string, to: string) => ({ deliver: { kind, from, to } });
 
-/** Manual delivery: get apple chosen with S2's help. */
+/**
+ * A sample exercise with manual message delivery. The goal is to get "apple" chosen, with S2's
+ * help.
+ */
 export const MANUAL_EXERCISE = {
   format: 'paxoscope/1',
   title: 'Get apple chosen',
@@ -28,7 +31,10 @@ export const MANUAL_EXERCISE = {
   },
 };
 
-/** Automatic delivery: keep S3 from learning the decision. */
+/**
+ * A sample exercise with automatic message delivery. The goal is to keep S3 from learning the
+ * decision.
+ */
 export const AUTO_EXERCISE = {
   ...MANUAL_EXERCISE,
   title: 'Leave S3 behind',

@@ -35,12 +35,18 @@ const VERBS = [
 ] as const;
 type Verb = (typeof VERBS)[number];
 
-/** A turn with a delay, as a percentage of the time until the next event. */
+/**
+ * A random user action that happens after a delay. `late` is that delay, as a percentage of the
+ * time until the next automatic event.
+ */
 export interface DelayedTurn extends RandomTurn<Verb> {
   readonly late: number;
 }
 
-/** Up to `max` turns, each after a limited number of events. */
+/**
+ * Generates up to `max` random user actions, each preceded by at most `maxEventsBefore` automatic
+ * events.
+ */
 export function arbitraryDelayedTurns(
   max: number,
   maxEventsBefore: number,
@@ -53,7 +59,10 @@ export function arbitraryDelayedTurns(
   );
 }
 
-/** Deterministic for a given seed. */
+/**
+ * Returns `count` random user actions, each preceded by at most `maxEventsBefore` automatic events.
+ * The same seed always gives the same actions.
+ */
 export function generateTurns(count: number, maxEventsBefore: number, seed: number): DelayedTurn[] {
   return Array.from({ length: count }, (_, i) => {
     const draw = (concern: string, max: number) => keyedHash(seed, i, concern) % (max + 1);
@@ -67,7 +76,7 @@ export function generateTurns(count: number, maxEventsBefore: number, seed: numb
   });
 }
 
-/** A cluster of either protocol, with or without clerks. */
+/** Generates the settings of a basic Paxos or Multi-Paxos cluster, with or without clients. */
 export const arbitraryCluster = fc.record({
   protocol: fc.constantFrom('basic', 'multi'),
   peers: fc.integer({ min: 1, max: 5 }),
@@ -112,7 +121,10 @@ function askServer({ world, protocol }: Snapshot, { pick, other }: DelayedTurn) 
   };
 }
 
-/** Happens now or later, but not after the next automatic event. */
+/**
+ * Returns the event for a random user action, or null if the action has no target. The event
+ * happens now or later, but not after the next automatic event.
+ */
 export function getUserEvent(run: Run, snapshot: Snapshot, turn: DelayedTurn): ClusterEvent | null {
   const untimedEvent = getTurnAction(snapshot, turn);
   if (!untimedEvent) return null;
@@ -129,14 +141,17 @@ export function getUserEvent(run: Run, snapshot: Snapshot, turn: DelayedTurn): C
 export interface InteractiveRun {
   readonly run: Run;
   readonly events: readonly ClusterEvent[];
-  /** One more than there are events. */
+  /** The initial snapshot, followed by the snapshot after each event. */
   readonly snapshots: readonly Snapshot[];
   readonly path: RunPath;
-  /** The hash of the event log, as in a scenario verdict. */
+  /** The hash of the run's events, computed as `runToVerdict` computes it for a scenario. */
   readonly hash: string;
 }
 
-/** Alternates automatic events and user actions. */
+/**
+ * Plays a scenario, alternating between automatic events and the given user actions, and returns
+ * the recorded run.
+ */
 export function playInteractiveRun(
   given: Scenario,
   turns: readonly DelayedTurn[],
@@ -172,7 +187,10 @@ export const testSelectionSchema = v.strictObject({
 
 export const TEST_SELECTION = { kind: 'server', server: 1 } as const;
 
-/** The run as shared with the cursor at the given event. */
+/**
+ * Returns the data that a link to this run would hold, if the user shared it while viewing the
+ * event at index `cursor`.
+ */
 export function toSharedRun(
   { run, snapshots, path }: InteractiveRun,
   cursor: number,
@@ -189,7 +207,8 @@ export function toSharedRun(
 }
 
 /**
- * Replays a branch to find all its deviations.
+ * Replays a run's events and returns its deviations: the events that differ from what the run would
+ * have done by itself, such as user actions.
  * @throws ImpossibleEvent
  */
 export function collectDeviations(run: Run, events: Iterable<ClusterEvent>): Deviation[] {

@@ -8,7 +8,10 @@ const TWO_STARTS = [
   { start: { peer: 'S2', seq: 0, value: 'b' } },
 ];
 
-/** S1 leads with the votes of S1 and S2 and proposes one command; S3 campaigns. */
+/**
+ * A Multi-Paxos script in which S1 is elected with the promises of S1 and S2, and proposes one
+ * command. S3 then starts an election.
+ */
 const TWO_LEADERS = [
   { fire: { peer: 'S1', timer: 'heartbeatCheck' } },
   { fire: { peer: 'S1', timer: 'heartbeatCheck' } },
@@ -19,7 +22,7 @@ const TWO_LEADERS = [
   { fire: { peer: 'S3', timer: 'heartbeatCheck' } },
 ];
 
-/** 2 replicas, 2 leaders and 3 acceptors on three servers, with a command for each replica. */
+/** The settings of a small PMMC cluster: 2 replicas, 2 leaders and 3 acceptors on three servers. */
 export const SMALL_PMMC = {
   protocol: 'pmmc',
   preemption: 'retry',
@@ -32,7 +35,10 @@ const TWO_REPLICAS = [
 
 export const START_SCRIPTS = { basic: TWO_STARTS, multi: TWO_LEADERS, pmmc: TWO_REPLICAS } as const;
 
-/** A search from the end of a script, with manual delivery. */
+/**
+ * Creates a request for the model checker to search from the state at the end of a script, which is
+ * run with manual delivery.
+ */
 export function createExploreRequest(
   script: readonly unknown[],
   cluster: Readonly<Record<string, unknown>> = {},

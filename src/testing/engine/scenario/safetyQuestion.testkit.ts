@@ -12,7 +12,10 @@ import { runExploration } from './requests.testkit.ts';
 
 const { load } = getBundledScenarios('bugs');
 
-/** The sandbox's cluster under this protocol, with these settings. */
+/**
+ * Returns the cluster settings of a new sandbox run under this protocol, with `settings` applied on
+ * top.
+ */
 export const getSandboxCluster = (
   protocol: ProtocolName,
   settings: Partial<ClusterSettings> = {},
@@ -21,7 +24,10 @@ export const getSandboxCluster = (
   ...settings,
 });
 
-/** Asks "Is it still safe?" as the page does, but searches in this thread. */
+/**
+ * Runs the *Is it still safe?* check for a cluster as the page does, but searches in this thread
+ * instead of a worker.
+ */
 export const askIsItSafe = (
   cluster: ClusterSettings,
   tools: Partial<SafetyTools> = {},

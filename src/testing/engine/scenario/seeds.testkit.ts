@@ -2,9 +2,11 @@ import { test } from 'vitest';
 import { TEST_SCALE } from '../../lib/scale.testkit.ts';
 
 /**
- * Checks `count` seeds as one test in each tier. No seed runs twice.
- * @param check called with 0, 1, …: the offset from the scenario's own seed
- * @param fast how many of them run in the fast tier. A sweep of under twenty seeds has long runs, and so none by default.
+ * Declares tests that together check `count` seeds, with one test in each tier (fast, slow and
+ * soak). No seed runs twice.
+ * @param check called with 0, 1, …, which is the offset from the scenario's own seed
+ * @param fast how many of the seeds run in the fast tier. With under twenty seeds the default is
+ *   none, because such tests have long runs.
  */
 export function testSeeds(
   title: string,

@@ -17,7 +17,9 @@ export function openBusySandbox(options: Partial<NewRunOptions> = {}, speed = 0.
     expect(session.actions.perform(action, '')).toBe(true);
   }
 
-  /** Returns the number of frames that it took. */
+  /**
+   * Plays frames until `isReached` returns true, and returns the number of frames that this took.
+   */
   function playUntil(isReached: () => boolean, onFrame = (): unknown => null): number {
     let count = 0;
     for (; !isReached(); count++) {
@@ -33,14 +35,16 @@ export function openBusySandbox(options: Partial<NewRunOptions> = {}, speed = 0.
     return playUntil(() => calls().length >= wanted, onFrame);
   }
 
-  /** The captions until so many further requests have been sent. */
+  /**
+   * Plays until `count` more requests have been sent, and returns the captions shown along the way.
+   */
   function listCaptions(count: number): string[] {
     const shown = [sandbox.caption()];
     playRequests(count, () => shown.at(-1) === sandbox.caption() || shown.push(sandbox.caption()));
     return shown;
   }
 
-  /** Plays until such a message is in flight, and returns its id. */
+  /** Plays until a message of this category is in flight, and returns its id. */
   function awaitMessage(category: string): number {
     const find = () =>
       state().snapshot.world.wires.find(({ message }) => getMessageCategory(message) === category);
@@ -48,7 +52,10 @@ export function openBusySandbox(options: Partial<NewRunOptions> = {}, speed = 0.
     return find().id;
   }
 
-  /** The stores must agree while requests keep coming, on more than any of them holds now. */
+  /**
+   * Expects the cluster to recover while requests keep coming. All replicas must reach equal
+   * stores, at a slot beyond any that has been applied so far.
+   */
   function expectRecovery(): void {
     const replicas = () => getReplicaViews(state().snapshot);
     const highest = Math.max(...replicas().map(({ applied }) => applied));

@@ -2,7 +2,9 @@ import type { Scenario } from '#engine/scenario/format/index';
 import { createSession } from '#engine/session/session';
 import { scenario } from '../scenario/cluster.testkit.ts';
 
-/** A lesson session with reduced motion, so that every step completes at once. */
+/**
+ * Creates a session that plays a lesson with reduced motion, so that every step completes at once.
+ */
 export function createLessonFixture(script: readonly unknown[] | Scenario, cluster: object = {}) {
   const lessonScenario = 'cluster' in script ? script : scenario(script, cluster);
   const session = createSession(lessonScenario, null, {
@@ -11,7 +13,7 @@ export function createLessonFixture(script: readonly unknown[] | Scenario, clust
     prefersReducedMotion: () => true,
   });
   const state = () => session.store.getState();
-  /** The presentation's caption: the question, or else the slide's text. */
+  /** Returns the slide's caption: its question if it has one, and otherwise its text. */
   const currentText = () => state().lesson.question?.question ?? state().lesson.text;
   return { session, telling: session.lessonPlayer, state, said: currentText };
 }

@@ -1,4 +1,7 @@
-/** Two servers each decide their own value, which violates agreement. */
+/**
+ * Cluster settings with the small-quorum bug. Under `TWO_DECISIONS_SCRIPT`, two servers each decide
+ * their own value, which violates agreement.
+ */
 export const SMALL_QUORUM_CLUSTER = {
   protocol: 'basic',
   delivery: 'manual',
@@ -10,7 +13,10 @@ export const TWO_DECISIONS_SCRIPT = [
   { start: { peer: 'S2', seq: 0, value: 'B' } },
 ];
 
-/** A server answers reads from its own store, and returns a stale value. */
+/**
+ * Cluster settings with a bug in which a server answers reads from its own store. Under
+ * `STALE_READ_SCRIPT`, it returns a stale value.
+ */
 export const LOCAL_READ_CLUSTER = {
   protocol: 'basic',
   clerks: 2,

@@ -11,11 +11,17 @@ const FRAME_MS = 50;
 const MAX_FRAMES = 3000;
 
 interface TestOptions extends Partial<NewRunOptions> {
-  /** The followers' checks run by themselves, as in lessons and stored runs. */
+  /**
+   * Whether the followers' heartbeat checks fire periodically, as in lessons and stored runs.
+   * Otherwise each message from the leader restarts a follower's timer, as in a new sandbox run.
+   */
   readonly hasFreeChecks?: boolean;
 }
 
-/** A new run as the sandbox plays it with Details closed, under a driven clock. */
+/**
+ * Opens a new run as the sandbox plays it with the *Details* panel closed. The test drives the
+ * clock by calling `frames`.
+ */
 export function openTestSandbox({ hasFreeChecks, ...options }: TestOptions) {
   const { session, state, frames } = createTestSession(createSandboxScenario());
   openNewRun(session, options);
@@ -37,7 +43,10 @@ export function openTestSandbox({ hasFreeChecks, ...options }: TestOptions) {
     session.playback.autoplay();
   }
 
-  /** Returns the captions up to and including the one at rest, with the real time that each played. */
+  /**
+   * Plays until the run is idle. Returns every caption shown, including the final one, with the
+   * real time for which each was on screen during playback.
+   */
   function playOut(onFrame = (): void => {}): { text: string; ms: number }[] {
     let shown = { text: caption(), ms: 0 };
     const captions = [shown];

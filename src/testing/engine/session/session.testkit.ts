@@ -2,9 +2,9 @@ import type { Scenario } from '#engine/scenario/format/index';
 import { createSession } from '#engine/session/session';
 
 /**
- * A session with manually triggered frames and no saved preferences.
- * @param clockReadMs how far each clock read advances the clock, which simulates the time that each
- * event takes
+ * Creates a session whose animation frames the test triggers, and which has no saved preferences.
+ * @param clockReadMs how far each read of the clock advances it, which simulates the time that each
+ *   event takes
  */
 export function createTestSession(scenario: Scenario, clockReadMs = 0) {
   let waiting: ((milliseconds: number) => void)[] = [];

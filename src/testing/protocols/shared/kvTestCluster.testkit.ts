@@ -3,13 +3,19 @@ import type { KvOperation, OperationKind } from '#protocols/shared/kv/operation'
 import type { Address } from '#simulator/address';
 import { type TestEnvelope, TestNetwork } from '../../simulator/testNetwork.testkit.ts';
 
-/** Key/value servers under test. Replies to clerks are recorded instead of being sent. */
+/**
+ * A test cluster of key/value servers. Their replies to clients are recorded in `answers` instead
+ * of being sent.
+ */
 export class KvTestCluster<S, C> extends TestNetwork<S, ClusterMessage, C> {
-  /** "S1 to C1.1: x", every answer given so far. */
+  /** Every reply so far, such as "S1 to C1.1: x" for S1's result x for C1's first operation. */
   readonly answers: string[] = [];
   private readonly calls = new Map<number, number>();
 
-  /** The next operation of C1, C2, … */
+  /**
+   * Creates a client's next operation, with a new id.
+   * @param clerk the client's number: 1 for C1, 2 for C2, and so on
+   */
   operation(clerk: number, op: OperationKind, key: string, value = ''): KvOperation {
     const id = (this.calls.get(clerk) ?? 0) + 1;
     this.calls.set(clerk, id);

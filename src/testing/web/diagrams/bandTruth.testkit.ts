@@ -1,4 +1,8 @@
-/* Checks what the bands say against replayed states. It reads their words, and not the trace's attempts or lags. */
+/*
+ * Checks the titles and results of the timeline's bands (the sections that each show one round,
+ * election or catch-up) against replayed states. It reads the bands' text, and not the trace's
+ * index of attempts or lags.
+ */
 
 import { pairs, range, sort } from 'd3-array';
 import { listSentBetween } from '#engine/history/traceQueries';
@@ -22,7 +26,10 @@ const readSlots = (text = '') =>
   );
 const readServers = (text) => [...text.matchAll(/S(\d)/g)].map(([, id]) => Number(id));
 
-/** The slots that a band's title names. */
+/**
+ * Returns the slots that are named in the title of a band (a section of the timeline that shows one
+ * round, election or catch-up).
+ */
 function listNamedSlots({ titles }) {
   const title = getText([titles[0].filter(({ kind }) => kind !== 'value')]);
   return readSlots(title.replace(/^(election|ballot) \S+/, ''));
@@ -151,7 +158,10 @@ function isTrue(source, band) {
   return ['', '★ chosen', 'unfinished'].includes(result);
 }
 
-/** The copies of the request that a message answers, in the order of their sending. Empty if it is no reply. */
+/**
+ * Returns the copies of the request that a message answers, in sending order. The list is empty if
+ * the message is not a reply.
+ */
 function listRequests({ trace, records }, { message, to, sentEventIndex }) {
   if (message.kind === 'reply')
     return trace.messages.filter(
@@ -161,7 +171,10 @@ function listRequests({ trace, records }, { message, to, sentEventIndex }) {
   return isReplyMessage(message) && cause?.from === to ? [trace.messages[cause.id - 1]] : [];
 }
 
-/** A drawn reply has its request drawn, unless that ended where the picture has no arrows. */
+/**
+ * Returns an error message for each reply that the timeline draws without its request. A request is
+ * excused if it arrived in a part of the run for which the timeline draws no arrows.
+ */
 export function findMissingRequests(source, { arrows, bands, model }) {
   const ids = arrows.map(({ arrow }) => arrow.id);
   const isInView = (step) =>
@@ -180,7 +193,10 @@ export function findMissingRequests(source, { arrows, bands, model }) {
   });
 }
 
-/** Empty if all is well. */
+/**
+ * Checks the timeline's bands (the sections that each show one round, election or catch-up), arrows
+ * and server lanes against the run. Returns an error message for each problem.
+ */
 export function findBandProblems(source, layout) {
   const { records, snapshot, eventIndex } = source;
   const { story, spans, notes } = layout.model;

@@ -1,13 +1,16 @@
 import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
 import { buildSandboxTimeline, layOutSandboxTimeline } from './sandboxPicture.testkit.ts';
 
-/** The timeline with its log, beside the sidebar at 1366×768 and in an embed of 720×450. */
+/**
+ * The size of the timeline with its log, in px: beside the sidebar in a 1366×768 window, and in an
+ * embed of 720×450.
+ */
 export const SCREENS = {
   laptop: { width: 1090, height: 380, em: 14 },
   embed: { width: 696, height: 240, em: 14 },
 };
 
-/** *Messages* as it stands under the run's caption. */
+/** Lays out the timeline's *Messages* view as the page shows it with the run's current caption. */
 export const layOutCaptioned = ({ session }, screen = SCREENS.laptop) =>
   layOutSandboxTimeline(session, screen, buildSandboxTimeline(session, 'messages'));
 
@@ -15,7 +18,10 @@ export const listLabels = ({ labels }) => labels.map(({ request }) => getText(re
 
 const FACTS = { higherBallot: /\d\.S\d/, noVote: /no vote|accepted/ };
 
-/** The citations without an arrow in the plot, or without a label or a heading that gives their fact. */
+/**
+ * Returns an error message for each message that the caption cites but the timeline does not show.
+ * It must have a visible arrow, and a label or heading that states the cited fact.
+ */
 export function findUnlabelled({ arrows, labels, phases, width }, { citations }) {
   return citations.flatMap(({ ids, fact }) => {
     const placed = arrows.find(

@@ -8,11 +8,18 @@ import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
 import { SCREENS } from './citations.testkit.ts';
 import { layOutSandboxTimeline } from './sandboxPicture.testkit.ts';
 
-/** The picture that the sandbox chooses, as it stands under the run's caption. Null if that is *Messages*. */
+/**
+ * Lays out the timeline view that the sandbox is showing with the current caption, and returns its
+ * columns. Returns null for the *Messages* view, which has none.
+ */
 export const layOutShownColumns = ({ session }) =>
   layOutSandboxTimeline(session, SCREENS.laptop).columns;
 
-/** The citations that have neither a mark, nor a column for their whole round, nor a place in a footer or the clients' line. */
+/**
+ * Returns an error message for each message that the caption cites but the timeline's columns do
+ * not show. A message counts as shown if it has a marker, if its whole round has a column, or if
+ * its client is named in a footer or in the clients' line.
+ */
 export function findColumnProblems(run) {
   const layout = layOutShownColumns(run);
   const { citations, state } = resolveCaption(run.state()).evidence;

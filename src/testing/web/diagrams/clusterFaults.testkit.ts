@@ -5,10 +5,16 @@ import { layoutNodes } from '../../../web/diagrams/cluster/layout/layoutNodes.ts
 import { layoutScene } from '../../../web/diagrams/cluster/layout/layoutScene.ts';
 import { toPlainText } from '../../../web/diagrams/cluster/types.ts';
 
-/** As on the page, the nodes are laid out once for a run. */
+/**
+ * A memoized `layoutNodes`, which takes its arguments as JSON. As on the page, the cluster
+ * diagram's nodes are laid out only once for a run.
+ */
 const layOutNodesOnce = memoize((json) => layoutNodes(...JSON.parse(json)), 8);
 
-/** @param size in em */
+/**
+ * Lays out the cluster diagram for a slide or for the sandbox.
+ * @param size the diagram's width and height, in em
+ */
 export function layOutCluster(model, size, isSlide) {
   const { servers, clients, cardLines, groups } = model;
   const counts = {
@@ -24,7 +30,10 @@ export function layOutCluster(model, size, isSlide) {
   return { model, layout, scene: layoutScene(model, layout, density) };
 }
 
-/** What covers something else or leaves the picture, and the messages that lack their arrow or their pill. */
+/**
+ * Returns an error message for each flaw in a cluster diagram's layout: something that overlaps
+ * another element or leaves the diagram, or a message without its arrow or its label.
+ */
 export function findClusterFaults({ model, layout, scene }) {
   const pills = scene.messages.filter(({ visibleLines }) => visibleLines > 0);
   const texts = [

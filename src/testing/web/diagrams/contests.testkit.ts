@@ -3,8 +3,9 @@ import { openRun } from '../../engine/narration/clicks.testkit.ts';
 import { createFaults, createPicker } from '../../engine/randomFaults.testkit.ts';
 
 /**
- * Improvises a demo by phase: two or three proposers in one instance, or a leader that is replaced
- * in the middle of a request, with drops, held messages and crashes.
+ * Plays a random demo of competing ballots, one *Next phase* at a time, with drops, held messages
+ * and crashes. In basic Paxos, two or three proposers compete in one instance. Otherwise a leader
+ * is replaced in the middle of a request.
  */
 export function playContest(protocol, seed, onStop = (_run) => {}) {
   const pick = createPicker(protocol, seed);
@@ -47,7 +48,10 @@ export function playContest(protocol, seed, onStop = (_run) => {}) {
   return run;
 }
 
-/** S1 crashes with a vote for X at S2 in instance 0, and none for Y in instance 1. S3 then proposes Z in 2. */
+/**
+ * Returns a run with two holes. S1 crashes after S2 has voted for X in instance 0, while no other
+ * server has voted for Y in instance 1. S3 then proposes Z in instance 2.
+ */
 export function makeTwoHoles() {
   const run = openRun({ peers: 5 });
   const start = (node, seq, value) =>

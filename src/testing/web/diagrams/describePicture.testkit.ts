@@ -1,7 +1,8 @@
 /*
- * Writes down what a diagram draws, one thing to a line and from left to right. Only the log's
- * edge, the bands, the columns and the tokens have positions, rounded to an em. So a lost label or a
- * jump is one line of a difference, and a nudge is none.
+ * Describes what a diagram draws as text, with one element to a line, from left to right. Only the
+ * log's edge, the bands, the columns and the tokens of messages in flight have positions, rounded
+ * to an em. A lost label or a jump therefore changes one line of a diff, and a small shift changes
+ * none.
  */
 
 import { rollups, sort } from 'd3-array';
@@ -142,7 +143,10 @@ function describeRow({ model, cells, strips, labels, layout }, index) {
   ];
 }
 
-/** What is forgotten stands in brackets, since the page hatches it. */
+/**
+ * Returns the text of a log cell. A garbage-collected cell, which the page hatches, is put in
+ * parentheses.
+ */
 function describeCell(placed) {
   const parts = fitCell(placed.cell, placed).flat();
   const text = parts.map((part) => part.text).join(' ') || '_';

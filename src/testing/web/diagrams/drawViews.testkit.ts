@@ -1,4 +1,4 @@
-/* All that the sandbox computes for a step in each of its views, without React. */
+/* Computes everything that the sandbox computes for a step in each of its views, without React. */
 
 import type { Branch } from '#engine/history/branch';
 import { getCaption } from '#engine/session/views/caption';
@@ -17,7 +17,7 @@ import {
 
 const BOX = PICTURE_BOXES['1440×900'];
 
-/** A session that has opened the branch's run at its last event. */
+/** Returns a new session that has opened the branch's run at its last event. */
 export async function openBranch({ run, runPath, length }: Branch) {
   const { session } = createTestSession(run.scenario);
   await session.openRunPath(run.scenario, null, runPath(), length, null);
@@ -33,7 +33,7 @@ export function layOutCluster({ store }) {
   return layoutScene(model, layout, 'compact');
 }
 
-/** Computes the caption, the chosen picture and the log. */
+/** Computes the sandbox's caption, and the layouts of the selected diagram and the log. */
 export function drawSandbox(session): void {
   const state = session.store.getState();
   getCaption(state);

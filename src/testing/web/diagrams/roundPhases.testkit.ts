@@ -9,13 +9,19 @@ import { getTokenBox, placeTokens } from '../../../web/diagrams/timeline/layout/
 import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
 import { layOutSandboxTimeline } from './sandboxPicture.testkit.ts';
 
-/** The picture in windows of 1366×650, beside the sidebar, and 1024×768. */
+/**
+ * The size of the timeline with its log, in px: beside the sidebar in a 1366×650 window, and in a
+ * 1024×768 window.
+ */
 export const PICTURES = [
   { width: 1098, height: 340, em: 14 },
   { width: 976, height: 420, em: 14 },
 ];
 
-/** How many promises the proposer itself is counting in this ballot, if it still is. */
+/**
+ * Returns how many promises the proposer of this ballot has counted, or undefined if it is no
+ * longer collecting them.
+ */
 function readCountedPromises(snapshot, slot, ballotName) {
   const server = Number(ballotName.split('.S')[1]);
   const { round, leadership, scouts } = getServerView(snapshot, server, slot);
@@ -78,7 +84,10 @@ function findOverlaps(layout) {
   );
 }
 
-/** A broadcast's label must be nearer to its sender's lane than to any other, and near the start of its arrows. */
+/**
+ * Returns an error message for each misplaced heading of a broadcast. A heading must be nearer to
+ * its sender's lane in the timeline than to any other, and near the start of its arrows.
+ */
 function findStrayHeadings({ phases, arrows, lanes }) {
   return phases.flatMap(({ phase, heading }) => {
     const { x1, y1 } = arrows.find(({ arrow }) => phase.broadcastIds.includes(arrow.id));
@@ -88,7 +97,10 @@ function findStrayHeadings({ phases, arrows, lanes }) {
   });
 }
 
-/** Checks that the tallies at a stop are true, that labels are at their senders, and that no texts overlap. Returns the number of tallies. */
+/**
+ * Checks the timeline at the run's current position: its counts of promises and votes are true, its
+ * headings are at their senders, and no texts overlap. Returns how many such counts it checked.
+ */
 export function checkPhases(run, about) {
   const state = run.state();
   const messages = run.model('messages');

@@ -9,7 +9,10 @@ import { layoutTimeline } from '../../../web/diagrams/timeline/layout/layout.ts'
 import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
 import { layOutSandboxTimeline } from './sandboxPicture.testkit.ts';
 
-/** The picture in a window of 1366×650, and the timeline alone in one of 390×664. */
+/**
+ * The size of the timeline with its log in a 1366×650 window, in px. `PHONE` is the size of the
+ * timeline alone in a 390×664 window.
+ */
 export const LAPTOP = { width: 1318, height: 330, em: 15 };
 const PHONE = { width: 350, height: 230, em: 14 };
 
@@ -19,7 +22,7 @@ function layOutOnPhone(model) {
   return layoutTimeline(model, { ...room, zoom: 1, maxStretch: 4, spacing: 'even' });
 }
 
-/** In em. Less than a pixel. */
+/** The tolerance for comparing distances, in em. It is less than a pixel. */
 const ROUNDING = 0.05;
 
 function findMisplacedLabels({ arrows, labels }) {
@@ -35,7 +38,10 @@ function findMisplacedLabels({ arrows, labels }) {
   });
 }
 
-/** In em. The cross reaches 0.45 from its middle. */
+/**
+ * The least distance, in em, between the cross that marks a dropped message and another arrow. The
+ * cross extends 0.45 em from its center.
+ */
 const MIN_CROSS_DISTANCE = 0.7;
 
 function findCrowdedCrosses({ arrows }) {
@@ -49,7 +55,10 @@ function findCrowdedCrosses({ arrows }) {
     );
 }
 
-/** For each label of a loss, how many of the arrows that arrived run through it. */
+/**
+ * For each label of a dropped message, counts the arrows of other, undropped messages that run
+ * through the label.
+ */
 function countCrossingArrows({ arrows, labels }) {
   const live = arrows.filter(({ arrow }) => arrow.status !== 'dropped' && arrow.focus !== 'past');
   return labels
@@ -58,8 +67,8 @@ function countCrossingArrows({ arrows, labels }) {
 }
 
 /**
- * Checks the labels and crosses of a Put that has come to rest, on each screen. Returns the number of
- * losses that are labelled on a laptop.
+ * Checks the timeline's labels and the crosses of dropped messages after a Put has finished, on a
+ * laptop and on a phone. Returns how many dropped messages are labelled on the laptop.
  */
 export function checkRoundLabels(run, about) {
   const state = run.state();

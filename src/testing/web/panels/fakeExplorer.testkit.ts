@@ -6,7 +6,7 @@ import type {
   SearchResult,
 } from '#engine/scenario/explore/types';
 
-/** An explorer whose progress and results the test controls. */
+/** Creates a fake model checker whose progress and results the test controls. */
 export function createFakeExplorer() {
   const asked: { request: ExploreRequest; listener: SearchListener }[] = [];
   let stops = 0;

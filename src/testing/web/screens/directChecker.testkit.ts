@@ -2,7 +2,7 @@ import { runJob } from '#coursework/lab-checker/worker/jobs';
 import { readInputRange } from '#coursework/lab-checker/worker/messages';
 import type { TraceChecker } from '../../../web/services/trace/workerChecker.ts';
 
-/** Runs the worker's jobs in this thread. */
+/** A `TraceChecker` that runs its jobs in this thread instead of in a worker. */
 export const directChecker: TraceChecker = {
   async run(name, input, { signal, onProgress = () => {} }) {
     const output = await runJob(name, input, {
