@@ -70,7 +70,10 @@ export function isSteadyDuel(snapshot: Snapshot, retries: number): boolean {
   return isBare && listTooSlowServers(snapshot, duel).length > 0;
 }
 
-/** The running servers that are so slow that a round trip to them takes longer than the duel's timeout. */
+/**
+ * Returns the running servers that are so slow that a round trip to them takes longer than the
+ * retry timeout of the dueling proposers.
+ */
 export function listTooSlowServers({ world }: Snapshot, { retryMs }: Duel): readonly Address[] {
   const [usualDelay] = world.weather.delay;
   return world.nodes

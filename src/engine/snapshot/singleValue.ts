@@ -48,7 +48,10 @@ export const nameWaitingMessage = ({
 }: Envelope<ClusterMessage>): PhraseOrString =>
   phrase`${getMessageTitle(message)}, ${formatAddress(from)} to ${formatAddress(to)}`;
 
-/** How a server would begin its next ballot. */
+/**
+ * Describes how a server would begin its next ballot if the user asked it to: the event to apply,
+ * and the value that it would propose.
+ */
 export interface NextBallot {
   readonly server: Address;
   /**

@@ -1,4 +1,7 @@
-/* What the form that calls the Paxos library shows, and what its buttons do. */
+/*
+ * Computes the values in the form with which the user calls the Paxos library, and implements its
+ * Start, Status and Done buttons.
+ */
 
 import { listBetween } from '#engine/history/traceQueries';
 import type { Session } from '#engine/session/session';

@@ -1,4 +1,7 @@
-/* Speaker notes and solutions that the user wrote leave the page only on request. */
+/*
+ * Keeps the speaker notes and solutions that the user wrote out of anything that is shared, unless
+ * the user asks to include them.
+ */
 
 import { getDraftSlides } from '#engine/history/lessonDraft';
 import { withoutPrivateParts } from '#engine/scenario/exercise/homework';
