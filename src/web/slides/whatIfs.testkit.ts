@@ -9,7 +9,7 @@ import { selectSlideMessages } from './slideMessages.ts';
 import { buildSlideTimeline, findFocusStep } from './timeline/slideTimeline.ts';
 import { getWhatIfHighlight } from './timeline/whatIfMessages.ts';
 
-/** A timeline beside a log, in em. */
+/** The layout options for a slide's timeline when it is beside a log. Sizes are in em. */
 const ROOM = { width: 38, height: 20, spacing: 'even', zoom: 1, maxStretch: 4 };
 
 function listDrawnIds({ arrows, columns, firstStep }) {
@@ -19,7 +19,10 @@ function listDrawnIds({ arrows, columns, firstStep }) {
   return [...inView, ...inColumns].flatMap((one) => one?.id ?? []);
 }
 
-/** The slide as the presentation builds it, with the messages of its timeline or else of its cluster. */
+/**
+ * Builds the current slide as the presentation does. The result's `drawn` lists the messages in its
+ * timeline or, if it has no timeline, in its cluster diagram.
+ */
 function readFrame({ session, state, telling }) {
   const { scenario, trace, eventIndex, snapshot, lesson } = state();
   const { leftAtEvent, slide } = lesson;
@@ -48,7 +51,10 @@ function readFrame({ session, state, telling }) {
   return { ...source, options, model, drawn, caption, leftAtEvent };
 }
 
-/** Drops each message that a slide of the run draws, and gives the frames up to the outcome. */
+/**
+ * For each message that a slide of the lesson draws, drops that message and yields the frames that
+ * the presentation then shows, up to the outcome.
+ */
 export function* tryEveryDrop(id, onlySlide?: number) {
   const lesson = createLessonFixture(loadBundled(id));
   const { session, state, telling } = lesson;

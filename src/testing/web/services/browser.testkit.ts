@@ -5,7 +5,7 @@ import type { BrowserHistory, HistoryEntry } from '../../../web/services/url/nav
 
 let counter = 0;
 
-/** Web storage in memory. Writing throws while `isFull` is set. */
+/** Creates an in-memory web storage. Writing to it throws while its `isFull` flag is set. */
 export function fakeStorage() {
   const items = new Map<string, string>();
   const storage = {
@@ -25,7 +25,11 @@ export function fakeStorage() {
   return storage;
 }
 
-/** How one tab saves. `wait` runs the pending save; `asksOnClosing` saves as closing does, and returns whether it would ask. */
+/**
+ * Creates a fake environment in which one browser tab saves its runs. Its `wait` runs the pending
+ * save. Its `asksOnClosing` saves as closing the tab does, and returns whether the page would ask
+ * for confirmation.
+ */
 export function fakeSaving(local: Storage = fakeStorage(), tab: Storage = fakeStorage()) {
   let waiting: (() => void) | null = null;
   let onClose = () => false;
@@ -57,14 +61,14 @@ export function fakeSaving(local: Storage = fakeStorage(), tab: Storage = fakeSt
     ...environment,
     wait,
     asksOnClosing: () => onClose(),
-    /** Tells this tab that another has changed or deleted a run. */
+    /** Notifies this tab that another tab has changed or deleted a saved run. */
     notify(): void {
       for (const listener of listeners) listener();
     },
   };
 }
 
-/** The history of one tab. */
+/** Creates a fake browser history for one tab, starting at the URL hash `first`. */
 export function fakeHistory(first: string) {
   const entries: { hash: string; entry: HistoryEntry | null }[] = [{ hash: first, entry: null }];
   let at = 0;

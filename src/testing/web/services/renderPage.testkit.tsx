@@ -12,7 +12,9 @@ import { fakeHistory, fakeSaving } from './browser.testkit.ts';
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 
-/** happy-dom has no layout, so elements report these sizes. */
+/**
+ * The sizes, in px, that elements matching these selectors report, because happy-dom has no layout.
+ */
 const SIZES: readonly (readonly [selector: string, width: number, height: number])[] = [
   ['.cluster-ruler', 140, 0],
   ['.log-probe', 120, 20],
@@ -28,7 +30,10 @@ function sizeOf(element: Element, other: Size): Size {
   return known ? [known[1], known[2]] : other;
 }
 
-/** The previous render, which is unmounted to remove its listeners. */
+/**
+ * The React root of the latest render. It is unmounted before the next render, to remove its
+ * listeners.
+ */
 let shown: Root | null = null;
 
 async function unmountShown(): Promise<void> {
@@ -93,14 +98,14 @@ export const stepTimes = (session: PageSession, count: number) => {
   for (let i = 0; i < count; i++) session.playback.step();
 };
 
-/** Dispatches the key on the focused element. */
+/** Dispatches a keydown event on the focused element. */
 export function pressKey(key: string, more: KeyboardEventInit = {}): void {
   document.activeElement?.dispatchEvent(
     new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...more }),
   );
 }
 
-/** The page's visible text plus its accessible text. */
+/** Returns the page's visible text, together with its tooltips and accessible labels. */
 export const getAllPageText = (page: HTMLElement): string =>
   [...page.querySelectorAll('[title], [aria-label], [data-reason]')]
     .flatMap((one) => ['title', 'aria-label', 'data-reason'].map((name) => one.getAttribute(name)))

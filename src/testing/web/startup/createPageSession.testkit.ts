@@ -12,9 +12,9 @@ import { directChecker } from '../screens/directChecker.testkit.ts';
 import { fakeHistory, fakeSaving } from '../services/browser.testkit.ts';
 
 /**
- * Opens a paused page for a URL hash, with the bundled scenarios. Frames run only when the test
- * asks.
- * @param now the clock that limits the work of one frame
+ * Opens a paused page for a URL hash, with the bundled scenarios. Animation frames run only when
+ * the test calls `frames`.
+ * @param now the clock by which the page limits how much it computes in one frame
  */
 export async function openTestPage(
   address: string,

@@ -23,19 +23,28 @@ const SOON = { interval: 1, timeout: 10_000 };
 
 export type Tab = Awaited<ReturnType<typeof loadPage>>;
 
-/** A page that uses the storage of happy-dom as it would a browser's. */
+/**
+ * Opens the page at a URL hash in a new simulated tab, which uses happy-dom's storage as it would a
+ * browser's.
+ */
 export function openTab(hash: string): Promise<Tab> {
   sessionStorage.clear();
   return loadPage(fakeHistory(hash), 'navigate');
 }
 
-/** Opens a tab beside the others. Only the one that was opened or focused last may be used. */
+/**
+ * Opens another simulated tab, with its own session storage. A test may use only the tab that was
+ * opened or focused last.
+ */
 export function openOtherTab(hash: string): Promise<Tab> {
   vi.stubGlobal('sessionStorage', new Storage());
   return openTab(hash);
 }
 
-/** Leaves local storage room for only this many more characters, until the test ends or calls the result. */
+/**
+ * Makes local storage almost full, so that it accepts only `room` more characters. The limit lasts
+ * until the test ends or calls the returned function.
+ */
 export function fillStorage(room = 0): () => void {
   const measure = (): number => Object.entries(localStorage).flat().join('').length;
   const [quota, write] = [measure() + room, localStorage.setItem.bind(localStorage)];
@@ -56,7 +65,10 @@ export async function reload(tab: Tab): Promise<Tab> {
   return loadPage(tab.history, 'reload');
 }
 
-/** Gives a tab the storage events that it has not had yet. After an erasure, this returns its next page. */
+/**
+ * Delivers a tab's pending storage events, and returns the tab. If another tab has used *Erase
+ * everything*, the tab reloads, and this returns its new page.
+ */
 export async function deliverEvents(tab: Tab): Promise<Tab> {
   tab.focus();
   leaveIfErased();
@@ -65,28 +77,36 @@ export async function deliverEvents(tab: Tab): Promise<Tab> {
   return tab;
 }
 
-/** Uses Erase everything in a tab, and returns its next page. */
+/** Uses *Erase everything* in a tab, and returns the page that the tab loads afterwards. */
 export function erase(tab: Tab): Promise<Tab> {
   tab.focus();
   eraseEverything();
   return deliverEvents(tab);
 }
 
-/** Reloads a tab on a device so slow that its run is replayed until the test calls `finishReplay`. */
+/**
+ * Reloads a tab as if on a slow device: its saved run keeps replaying until the test calls
+ * `finishReplay`.
+ */
 export async function reloadSlowly(tab: Tab): Promise<Tab> {
   await tab.rest();
   tab.close();
   return loadPage(tab.history, 'reload', true);
 }
 
-/** Reloads a tab before it has been idle, so only what was saved at once is kept. */
+/**
+ * Reloads a tab before its delayed saves have run, so that only what was saved immediately is kept.
+ */
 export async function reloadAtOnce(tab: Tab): Promise<Tab> {
   await new Promise(setImmediate);
   tab.close();
   return loadPage(tab.history, 'reload');
 }
 
-/** Reloads a tab that another release left in this state. */
+/**
+ * Loads a tab from the URL, the history state and the storage that another release of the app left
+ * behind.
+ */
 export function reopenTab(left: {
   hash: string;
   historyState: HistoryEntry;
@@ -100,7 +120,7 @@ export function reopenTab(left: {
   return loadPage(history, 'reload');
 }
 
-/** What a reload would show. The tab and the storage stay as they are. */
+/** Returns what the tab would show after a reload. The tab and the storage stay as they are. */
 export async function previewReload(tab: Tab): Promise<ReturnType<Tab['shown']>> {
   await tab.rest();
   const stored = [localStorage, sessionStorage].map((one) => [one, Object.entries(one)] as const);
@@ -152,7 +172,10 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
   };
   const privateHistory = createPrivateHistory(mirrored);
   const ownStorage = sessionStorage;
-  /** A page that is gone does not finish its saves, which would land in the next page's storage. */
+  /**
+   * Whether this page is still open. A closed page must not finish its saves, because they would
+   * land in the next page's storage.
+   */
   let isOpen = true;
   const close = (): void => {
     isOpen = false;
@@ -197,34 +220,43 @@ async function loadPage(history: ReturnType<typeof fakeHistory>, type: string, s
     saving,
     close,
     ownStorage,
-    /** What the page keeps for its current history entry. */
+    /** Returns the data that the page stores for its current entry in the browser's history. */
     readEntry: privateHistory.entry,
-    /** Whether an erasure has sent the tab to Home, which ends this page. */
+    /** Whether *Erase everything* has sent the tab to the home screen, which closes this page. */
     hasLeft: () => hasLeft,
     focus(): void {
       Object.assign(watchedPage, watched);
       vi.stubGlobal('sessionStorage', ownStorage);
       showInAddressBar(history.hash());
     },
-    /** Runs Back, Forward or a typed address, and waits until its place is shown. */
+    /**
+     * Calls `go`, which presses Back or Forward or enters an address, and waits until the page
+     * shows the destination.
+     */
     navigate(go: () => void): Promise<void> {
       go();
       return new Promise((resolve) => {
         settle = resolve;
       });
     },
-    /** Lets the replays end, with the steps that follow them. Those take a task, but no time. */
+    /**
+     * Lets the pending replays of saved runs finish, and waits one task for the steps that follow
+     * them.
+     */
     async finishReplay(): Promise<void> {
       isSlow = false;
       page.frames(1);
       await new Promise(setImmediate);
     },
-    /** Waits for the save that follows a change of address, if the tab has saved anything. */
+    /**
+     * Waits until the tab's saved state has the current address. It does not wait if the tab has
+     * saved nothing.
+     */
     async whenSavedHere(): Promise<void> {
       const getAddress = () => sessionStorage.getItem('paxoscope.session.address');
       await vi.waitFor(() => expect([history.hash(), null]).toContain(getAddress()), SOON);
     },
-    /** Lets the delayed saves happen. */
+    /** Runs the tab's delayed saves now. */
     async rest(): Promise<void> {
       saving.asksOnClosing();
     },

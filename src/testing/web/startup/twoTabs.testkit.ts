@@ -1,6 +1,7 @@
 /*
- * Drives two tabs that share one local storage. A tab gets its storage events only at a step of their
- * own, so they come late or never. The checks read the raw storage, and not the page's own lists.
+ * Drives two tabs that share one local storage. A tab gets its storage events only in an explicit
+ * `deliverEvents` step, so they come late or never. The checks read the raw storage, and not the
+ * page's own lists.
  */
 
 import { expect } from 'vitest';
@@ -10,18 +11,24 @@ import { selectionTargetSchema } from '../../../web/services/url/sessionLink.ts'
 import { deliverEvents, erase, openOtherTab, reload, type Tab } from './tab.testkit.ts';
 import { perform, readLesson, type UseName } from './uses.testkit.ts';
 
-/** What a user or the browser does with a tab, apart from the uses of its screen. */
+/**
+ * The steps that a user or the browser can take with a tab as a whole, as opposed to the actions on
+ * its screen (`UseName`).
+ */
 export const TAB_STEPS = {
   reload: true,
   deliverEvents: true,
-  /** Opens a list of the runs and drafts, which later steps make out of date. */
+  /** Opens the list of saved runs and drafts. Later steps can make that list out of date. */
   openList: true,
   deleteRow: true,
   erase: true,
   back: true,
-  /** Types something that the checks can recognize after an erasure. */
+  /**
+   * Types a recognizable secret, so that the checks can find any trace of it after *Erase
+   * everything*.
+   */
   typeSecret: true,
-  /** Closes the tab, and opens the bare address in a new one. */
+  /** Closes the tab, and opens the app's address without a hash in a new tab. */
   openAnew: true,
 };
 
@@ -30,12 +37,15 @@ export type Turn = readonly [tab: 0 | 1, step: readonly [UseName | keyof typeof 
 
 interface Seat {
   tab: Tab;
-  /** The number of erasures before its page was loaded. */
+  /** How many times *Erase everything* had been used when this tab's page was loaded. */
   erasures: number;
   rows: readonly { id: string; revision: string | null }[];
 }
 
-/** A secret is this number plus the number of erasures before the page in which it was typed. */
+/**
+ * The base of the secrets that tests type in order to check *Erase everything*. A secret is this
+ * number plus the count of erasures before its page was loaded.
+ */
 const SECRET = 7700;
 
 const readRecords = () =>
@@ -55,13 +65,19 @@ const getActions = ({ session }: Tab) => session.record.getCurrentRun().path.dev
 const getCaptions = (tab: Tab) =>
   tab.session.draft.getState() ? readLesson(tab).slides.flatMap(({ text }) => text || []) : [];
 
-/** The actions of each branch of a record. The tab that looked at it last decides which branch is its link. */
+/**
+ * Returns the user's actions on each branch of a saved run. All branches are needed, because the
+ * tab that viewed the run last decides which one is stored as the run's link.
+ */
 function listBranchActions({ run, branches }: { run: string; branches: string }) {
   const path = { deviations: decodeActions(run) ?? [], length: 0 };
   return decodeBranches(branches, undefined, path).tree.entries.map(({ path }) => path.deviations);
 }
 
-/** If the tab says that the user's work is saved, the device has a record with its actions and captions. */
+/**
+ * If the tab says that the user's run or draft is saved, expects local storage to have a record
+ * with its actions and captions.
+ */
 function expectSavedIfSaid(tab: Tab): void {
   const { lifetime, conflict } = tab.session.sharing.saving.getState();
   const [actions, captions] = [getActions(tab), getCaptions(tab)];
@@ -80,7 +96,10 @@ function expectSavedIfSaid(tab: Tab): void {
   expect(stored, 'what is said to be saved').toContainEqual(actions);
 }
 
-/** The secrets in a tab, its history and the storage, each as the number of erasures before it. */
+/**
+ * Finds the test's typed secrets in a tab, its history and the storage. For each, it returns how
+ * many times *Erase everything* had been used before the secret's page was loaded.
+ */
 function listSecrets(tab: Tab): readonly number[] {
   const stored = [localStorage, tab.ownStorage].flatMap((storage) => Object.values(storage)).join();
   const links = [...stored.matchAll(/"run":"([^"]+)"/g)].map(([, link = '']) =>
@@ -92,8 +111,9 @@ function listSecrets(tab: Tab): readonly number[] {
 }
 
 /**
- * Opens a second tab on the first one's run, and checks the laws after each turn.
- * @param read all that a reload must keep
+ * Opens a second tab on the first tab's run, plays the turns, and checks the invariants of saving
+ * and erasing after each.
+ * @param read returns everything about a tab that a reload must preserve
  */
 export async function driveTwoTabs(
   first: Tab,
@@ -117,7 +137,7 @@ export async function driveTwoTabs(
     return seat(tab);
   }
 
-  /** Returns the seat as it is afterwards. */
+  /** Performs one step in a tab, and returns that tab's `Seat` afterwards. */
   async function take(own: Seat, [name, n]: Turn[1]): Promise<Seat> {
     const { tab } = own;
     const isErased = own.erasures < erasures;
@@ -156,7 +176,10 @@ export async function driveTwoTabs(
     }
   }
 
-  /** Deletes a row of the list that was opened last. Only that row's version may go. */
+  /**
+   * Deletes a row from the list of runs that the tab opened last, which may be out of date. Expects
+   * that only the version which that row showed is removed.
+   */
   function deleteRow(own: Seat, n: number): void {
     const rows = own.rows.length > 0 ? own.rows : listRows(own.tab);
     const row = rows[n % rows.length];

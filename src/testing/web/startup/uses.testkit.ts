@@ -1,6 +1,6 @@
 /*
- * What a user can do, for generated sequences. To have the laws of `sessionLaws.test.ts` cover
- * something new, add one entry to the table of its kind.
+ * The things that a user can do, for generated test sequences. To have the invariants in
+ * `sessionLaws.test.ts` cover something new, add one entry to the table of its kind.
  */
 
 import { PRESETS } from '#coursework/log-setup/presets';
@@ -44,13 +44,19 @@ import { getPageCommand, type PageCommandId } from '../../../web/services/comman
 import { buildScenario } from '../../engine/randomLogs.testkit.ts';
 import type { Tab } from './tab.testkit.ts';
 
-/** The number picks a server, a message, a moment or an entry of a list. */
+/**
+ * One thing that a user can do in a tab. The number `n` picks its target, such as a server, a
+ * message, a moment or an entry of a list.
+ */
 type Use = (tab: Tab, n: number) => unknown;
 
 const pick = <T>(list: readonly T[], n: number): T | undefined => list[n % list.length];
 const server = ({ state }: Tab, n: number): number => 1 + (n % state().snapshot.world.nodes.length);
 
-/** Odd numbers are for basic Paxos, in which no server takes over. */
+/**
+ * Returns the preset log that `n` picks. An odd `n` is for basic Paxos, which has no leader, so the
+ * preset's `successor` is left out.
+ */
 function toPresetLog(n: number) {
   const { successor, ...log } = PRESETS[n % PRESETS.length].log;
   return n % 2 === 0 ? { ...log, successor } : log;
@@ -60,7 +66,10 @@ function press({ session }: Tab, id: PageCommandId): void {
   getPageCommand(id).perform(session, { layout: session.layout, panel: 'Timeline' });
 }
 
-/** Each of these is one press of Undo, unless it changes nothing. */
+/**
+ * The user's actions in the sandbox. One press of *Undo* takes back each of them, unless it changed
+ * nothing.
+ */
 export const ACTIONS = {
   put({ session, state }, n) {
     const { requestOptions: options, snapshot } = state();
@@ -140,7 +149,7 @@ export const ACTIONS = {
   addClient: ({ session, state }) => state().scenario.cluster.clerks > 0 && addClient(session),
 } satisfies Record<string, Use>;
 
-/** The library's further calls. Each Done is one press of Undo. */
+/** The user's calls of Done on the Paxos library. One press of *Undo* takes back each call. */
 export const LIBRARY_ACTIONS = {
   done({ session, state }, n) {
     if (hasLibraryControls(state().scenario))
@@ -155,13 +164,16 @@ export const LIBRARY_MOVES = {
   pickCaller: (tab, n) => pickCaller(tab.session, server(tab, n)),
 } satisfies Record<string, Use>;
 
-/** Begins a run with a preset's log, which is one press of Undo. */
+/** The action that starts a run from a preset log. One press of *Undo* takes it back. */
 export const LOG_ACTIONS = {
   setUpLog: ({ session }, n) =>
     openLogRun(session, buildScenario(n % 2 === 0 ? 'multi' : 'basic', toPresetLog(n))),
 } satisfies Record<string, Use>;
 
-/** These change what is shown, but no action. */
+/**
+ * The things that a user can do in the sandbox that change what is shown, but add or remove no
+ * action of the run.
+ */
 export const MOVES = {
   end: (tab) => press(tab, 'end'),
   step: (tab) => tab.session.playback.step(),
@@ -183,7 +195,10 @@ export const MOVES = {
   },
 } satisfies Record<string, Use>;
 
-/** The rest of the sandbox. */
+/**
+ * The remaining things that a user can do in the sandbox, such as *Undo*, *Redo* and switching
+ * branches.
+ */
 export const OTHERS = {
   undo: (tab) => press(tab, 'undo'),
   redo: (tab) => press(tab, 'redo'),
@@ -208,7 +223,7 @@ export const OTHERS = {
     session.screens.showRun(pick(session.sharing.listRuns(), n)?.id ?? ''),
 } satisfies Record<string, Use>;
 
-/** The open lesson as the editor sees it, with the slide at the cursor. */
+/** Returns the open lesson as the editor sees it, with the slide at the current event. */
 export function readLesson({ session, state }: Pick<Tab, 'session' | 'state'>) {
   const [draft, branch] = [session.draft.getState(), session.record.getCaptionedBranch()];
   const [slides, questions] = [getDraftSlides(draft, branch), getDraftQuestions(draft, branch)];
@@ -230,7 +245,7 @@ const edit =
 const write = (getStop: (lesson: Lesson, n: number) => DraftStop): Use =>
   edit((lesson, n) => setDraftStop(lesson.draft, lesson.branch, getStop(lesson, n)));
 
-/** Each of these is one press of Undo in the editor. */
+/** The user's edits in the lesson editor. One press of *Undo* takes back each of them. */
 export const EDITS = {
   caption: write(({ slide }, n) => ({ ...slide, text: `${slide.text} Caption ${n}` })),
   clearCaption: write(({ slide }) => ({ ...slide, text: '' })),
@@ -258,7 +273,7 @@ export const EDITS = {
   }),
 } satisfies Record<string, Use>;
 
-/** What an exercise's slide offers. */
+/** The things that a student can do on an exercise's slide. */
 export const EXERCISE_MOVES = {
   deliverInExercise({ session, state }, n) {
     const wire = pick(state().snapshot.world.wires, n)?.id;
@@ -273,7 +288,10 @@ export const EXERCISE_MOVES = {
   },
 } satisfies Record<string, Use>;
 
-/** The presentation's controls, which make no move of the student's and take none back. */
+/**
+ * The presentation's controls during an exercise. They neither make nor take back any of the
+ * student's moves.
+ */
 export const EXERCISE_CONTROLS = {
   play({ session, frames }, n) {
     session.lessonPlayer.toggleSlideshow();
@@ -308,7 +326,10 @@ const USES = {
 
 export type UseName = keyof typeof USES;
 
-/** Does it, and waits for the replays and saves that follow at once. */
+/**
+ * Performs the named user action in a tab, and waits for the replays and saves that follow
+ * immediately.
+ */
 export async function perform(tab: Tab, name: UseName, n = 0): Promise<void> {
   const done = (USES[name] as Use)(tab, n);
   do {

@@ -1,6 +1,7 @@
 /*
- * What the words of each bundled item mean. The conditions in the files read the history variables.
- * These predicates read only the messages and the servers' own states, so the two can disagree.
+ * Defines what the text of each checklist item in the bundled puzzles means. The conditions in the
+ * puzzle files read the history variables. These predicates read only the messages and the servers'
+ * own states, so they are an independent check.
  */
 
 import { getServerState } from '#protocols/api/world';
@@ -11,7 +12,7 @@ import { lookUpKey, NO_OP } from '#protocols/shared/kv/index';
 import { getLogEntryLabel } from '#protocols/shared/valueLabels';
 
 const SERVERS = [1, 2, 3];
-/** No puzzle's run gets further. */
+/** The slots to inspect. No puzzle's run uses a later one. */
 const SLOTS = [0, 1, 2, 3, 4, 5, 6, 7];
 
 const getLabel = (value) => (value === NO_OP ? 'no-op' : getLogEntryLabel(value).text);
@@ -59,7 +60,10 @@ const proposes = (server, value, slot) => (run) =>
 
 const listRequests = ({ messages }) => messages.filter(({ category }) => category === 'request');
 
-/** The reply that ends the client's call of this operation. */
+/**
+ * Returns the reply that completed the client's call of this operation, or undefined if it has
+ * none.
+ */
 function findAnswer(run, op, value) {
   const { id } =
     listRequests(run)
@@ -107,7 +111,10 @@ const MEANINGS = {
   'pear is chosen in slot 2': isChosen({ value: 'pear', slot: 2 }),
 };
 
-/** For each item, whether its words are true of the branch, whose cursor is at its end. */
+/**
+ * Returns, for each item in a puzzle's checklist, whether its text is true of the branch. The
+ * branch must be positioned at its last event.
+ */
 export function judgeWords(branch) {
   const run = observe(branch);
   return branch.run.scenario.challenge.checklist.map(({ text }) => {

@@ -10,7 +10,10 @@ import { forgetSolvedPuzzles } from './solvedPuzzles.ts';
 export const drop = (kind, from, to) => ({ drop: { kind, from, to } });
 export const crashAfter = (kind, from, to) => ({ crashAfter: { kind, from, to } });
 
-/** A bundled puzzle in the sandbox, with motion on. */
+/**
+ * Opens a bundled puzzle in the sandbox, with animation enabled, and returns functions that play
+ * it.
+ */
 export function openPuzzle(name) {
   onTestFinished(forgetSolvedPuzzles);
   const id = `puzzles/${name}`;
@@ -30,7 +33,10 @@ export function openPuzzle(name) {
         formatAddress(one.to) === to,
     );
 
-  /** Clicks an arrow, or a lane just after an arrow's tip. */
+  /**
+   * Injects a fault as the player would. It clicks a message's arrow to drop it, or the receiver's
+   * lane just after the arrow's tip to crash that server.
+   */
   function click(fault, afterEvent = 0) {
     const message = find(fault.drop ?? fault.crashAfter, fault.isLatest, afterEvent);
     const action = fault.drop
@@ -39,7 +45,10 @@ export function openPuzzle(name) {
     action.perform(session);
   }
 
-  /** Each fault means the first such message after the fault before it, as in a prepared run. */
+  /**
+   * Clicks the faults in order. Each fault applies to the first matching message after the previous
+   * fault, as in a puzzle's prepared run.
+   */
   function clickInOrder(faults) {
     for (const fault of faults)
       click(fault, session.record.getCurrentRun().path.deviations.at(-1)?.eventIndex);

@@ -16,7 +16,10 @@ import { buildSlidePlan, findLastSlideOfPlan } from './slidePlan.ts';
 import { buildSlideTimeline } from './slideTimeline.ts';
 import { findPage } from './timelinePages.ts';
 
-/** What the style sheets leave for the heading and the inside of the card at 1280×720, in px. */
+/**
+ * The space that the style sheets leave for a slide's heading and the inside of its diagram card at
+ * 1280×720, in px.
+ */
 const PAGE = { width: 1150, height: 581, em: 18, captionEm: 30.2, banner: 32, controls: 220 };
 
 function getCard(scenario) {
@@ -82,7 +85,10 @@ function layoutFrame(frame) {
 
 export const layoutRun = (scenario) => getRunFrames(scenario, 'papers').flatMap(layoutFrame);
 
-/** The timelines of each run, with those of its questions. */
+/**
+ * The laid-out timelines of each run in the tour and the course, including those of its questions,
+ * keyed by scenario id.
+ */
 export const RUNS = new Map(
   [...TOUR_VERSIONS, ...COURSE_LESSONS]
     .flatMap(({ scenarios }) => scenarios)

@@ -1,6 +1,6 @@
 /*
- * Holds each sentence about a timer to the run's events, its settings and the drawn bars. It uses
- * none of the product's diagnoses of timeouts.
+ * Checks each sentence about a timer against the run's events, its settings and the timer bars that
+ * the timeline draws. It uses none of the product's own diagnoses of timeouts.
  */
 
 import { expect } from 'vitest';
@@ -21,14 +21,20 @@ const isAbout = (shown, ms: number): boolean => Math.abs(Number(shown) - ms) <= 
 const toRange = (text: string): number[] => [0, -1].map((at) => Number(text.split(' to ').at(at)));
 const getLength = ({ from, to }): number => to - from;
 
-/** The labelled bars of a node that can be seen. */
+/**
+ * Returns a node's timer bars in the timeline that have a label and are within the visible time
+ * range.
+ */
 const listBars = ({ clock }, node: number) =>
   clock.bars.filter(
     ({ lane, labels, from, to }) =>
       lane === node && labels[0] && to > clock.range[0] && from < clock.range[1],
   );
 
-/** The latest such bar. */
+/**
+ * Returns a node's latest visible timer bar that has expired, optionally only one that is about
+ * `ms` milliseconds long.
+ */
 const findExpired = (run, node: number, ms?) =>
   listBars(run, node)
     .filter((bar) => bar.status === 'expired' && (ms === undefined || isAbout(ms, getLength(bar))))
@@ -50,7 +56,10 @@ const listReceived = (run, bar) =>
       endedAt < bar.to * 1000 - 1,
   );
 
-/** A claim about the bar with which each of these nodes has timed out. */
+/**
+ * Creates the check for a clause which says that some nodes timed out. Each node must have an
+ * expired timer bar of the stated length, and that bar must satisfy `holds`.
+ */
 const eachExpired =
   (holds) =>
   (run, names: string, ms, ...rest) =>
@@ -78,12 +87,19 @@ function getLimit({ world, protocol }, name: string): number[] {
   return [2 * trips * least, 2 * trips * most];
 }
 
-/** With a slow server, a limit is true only as the usual one. */
+/**
+ * Whether a caption gives the right range for a duration, such as a round trip. The caption must
+ * call the duration "usual" if and only if some server is slow.
+ */
 const isLimit = (run, name: string, range: string): boolean =>
   name.includes('usual') === run.world.nodes.some(({ isSlow }) => isSlow) &&
   String(getLimit(run, name)) === String(toRange(range));
 
-/** The limit has its ruler, and the bar that the caption is about is shorter. */
+/**
+ * Whether a caption correctly compares a timeout with a duration, such as a round trip. The
+ * timeline must draw a ruler of that duration, and the timer bar that the caption is about must be
+ * shorter.
+ */
 const exceedsSubject = (run, name: string, range: string): boolean =>
   isLimit(run, name, range) &&
   getLength(run.subject) < toRange(range)[1] &&
@@ -91,7 +107,10 @@ const exceedsSubject = (run, name: string, range: string): boolean =>
   isAbout(toRange(range)[1], getLength(run.clock.ruler)) &&
   run.clock.ruler.to > run.clock.range[0];
 
-/** All that a timeout can be under the settings. */
+/**
+ * Returns the least and the greatest length, in ms, that the named timeout can have under the run's
+ * settings.
+ */
 function getSpan({ world: { timerMs: ms }, protocol }, name: string): number[] {
   if (name === 'election') return [ms.election, ms.electionMax];
   if (name !== 'retry') return [ms.clerkRetry, ms.clerkRetry];
@@ -116,7 +135,10 @@ const waits = (run, name: string, ms): boolean =>
 
 const SETTINGS = 'the (\\S+) timeout \\(RANGE\\) (is|can be) shorter than ([a-z ]+) \\(RANGE\\)';
 
-/** By the pattern of a clause. A comparison refers to the bar of the clause before it. */
+/**
+ * The check for each clause about timers, keyed by the clause's pattern. A clause that makes a
+ * comparison refers to the timer bar of the clause before it.
+ */
 const CLAIMS = {
   'NODES (?:heard nothing|had no pong) from (?:S\\d|a leader) for MS, and (.+)': (
     run,
@@ -196,13 +218,16 @@ const PATTERNS = Object.entries(CLAIMS).map(([pattern, holds]) => {
   return { pattern, regExp: new RegExp(`^${source}$`, 'i'), holds };
 });
 
-/** Splits at each sentence, and at an "and" that begins a clause with a subject of its own. */
+/**
+ * Splits a caption into clauses: at the end of each sentence, and at an "and" that begins a clause
+ * with its own subject.
+ */
 const CLAUSE_BREAK =
   /\. |, and (?=[SC]\d(?: drew| waits|’s heart)|its last|a (?:usual|round|request|server|client)|the highe)/;
 
 /**
- * Checks a caption, and returns the patterns of its clauses.
- * @param clock that of the picture, if it is drawn to scale
+ * Checks what a caption says about timers, and returns the patterns that its clauses matched.
+ * @param clock the timeline's time range and timer bars, if it is drawn to scale
  */
 export function checkTimerCaption(
   caption: string,
@@ -217,7 +242,8 @@ export function checkTimerCaption(
   if (winner) {
     const since = trace.actions.findLast((step) => step <= eventIndex);
     const requestedAt = trace.requests.findLast((one) => one.eventIndex <= eventIndex)?.eventIndex;
-    // A request's picture goes back to a wait for the leader, but to no other.
+    // The timeline of a request goes back far enough to include a wait for the leader, but no other
+    // timer.
     const hasTimedOut = trace.waits.some(
       ({ node, kind, ending, endEventIndex }) =>
         node === parseAddress(winner) &&

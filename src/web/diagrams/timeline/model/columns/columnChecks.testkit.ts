@@ -12,13 +12,13 @@ import { findTarget } from '../../layout/findTarget.ts';
 import { layoutTimeline } from '../../layout/layout.ts';
 import { getText } from '../../types/marks.ts';
 
-/** The joined picture on a laptop and in a window of 1024×768. */
+/** The size of the timeline with its log, in px: on a laptop, and in a 1024×768 window. */
 const PICTURES = [
   { width: 1320, height: 330, em: 14 },
   { width: 976, height: 263, em: 14 },
 ];
 
-/** The plot on a phone that is 390 px wide, in em. */
+/** The layout options for the timeline on a phone that is 390 px wide. Sizes are in em. */
 export const PHONE_PLOT = {
   width: 22,
   height: 18,
@@ -28,7 +28,10 @@ export const PHONE_PLOT = {
   maxStretch: 4,
 };
 
-/** Lays a model out in every size, and checks that no text or mark covers another, and that each mark takes its click. */
+/**
+ * Lays out a timeline model at every test size. Checks that no text or marker covers another, and
+ * that a click on each marker hits that marker.
+ */
 export function checkLayouts(model, session) {
   const layouts = [
     ...PICTURES.map((picture) => layOutSandboxTimeline(session, picture, model)),
@@ -69,7 +72,11 @@ export function checkLayouts(model, session) {
   }
 }
 
-/** @param checksMilestones their claims know only the sentences of runs with a single request */
+/**
+ * Checks that the run's current caption is true and cites the right messages.
+ * @param checksMilestones whether to also check captions in the middle of a request, such as a
+ *   value being chosen. Those checks know only the sentences of runs with a single request.
+ */
 export function checkCaption(run, checksMilestones = true) {
   const { captionTopic } = run.state();
   // Columns are in event order, so their caption is not about the timers' bars.

@@ -1,4 +1,7 @@
-/* Checks against the trace that columns tell the truth about time. It reads only what a picture shows. */
+/*
+ * Checks against the trace that the timeline's columns show events in their true order. It reads
+ * only what the diagram shows.
+ */
 
 import { deepStrictEqual } from 'node:assert';
 import { getSlotFacts } from '#protocols/api/historyVariables';
@@ -12,7 +15,10 @@ import { getChip, listMessageIds } from './columnParts.ts';
 const STATUS_KEY = /^(crash|restart|pause|resume|network|lead) /;
 const DECISION_MARKS = ['decided', 'learned'];
 
-/** From when to when each fault, repair and won election took place. Only a phase 1 takes time. */
+/**
+ * Returns the columns that show a fault, a repair or a won election, with the events at which each
+ * began and ended. Only an election spans more than one event.
+ */
 const listTurningPoints = (columns) =>
   columns.flatMap(({ key, name, firstStep, footer = [], tally }, index) => {
     if (STATUS_KEY.test(key)) return { key, name, index, began: firstStep, ended: firstStep };
@@ -20,7 +26,10 @@ const listTurningPoints = (columns) =>
     return { name, index, began: firstStep, ended: tally.steps[tally.majority - 1] };
   });
 
-/** The decisions that a mark shows. Its squares name their slots, and a server that loses its disk decides again. */
+/**
+ * Returns the decision events that a marker in a timeline column shows. They are matched by time as
+ * well as by the slots that the marker names, because a server that loses its disk decides again.
+ */
 function listDecisions({ trace, eventIndex }, column, mark) {
   const slots = mark.label.map(({ text }) => Number(text));
   const isShown = (one) => mark.kind === 'learned' || slots.includes(one.slot);
@@ -35,7 +44,10 @@ function listDecisions({ trace, eventIndex }, column, mark) {
   );
 }
 
-/** The events that a mark shows. A message that has not arrived stands where it was sent. */
+/**
+ * Returns the indexes of the events that a marker in a timeline column shows. A message that has
+ * not arrived counts at the event that sent it.
+ */
 function listSteps(source, column, mark) {
   if (DECISION_MARKS.includes(mark.kind)) {
     const decisions = listDecisions(source, column, mark);
@@ -51,7 +63,10 @@ function listSteps(source, column, mark) {
 
 const getRequest = ({ trace }, mark) => trace.messages[(mark.request ?? mark.message)?.id - 1];
 
-/** Whether this turning point is the crash of a message's sender, and its receiver handled no other while it travelled. */
+/**
+ * Whether the given column shows the crash of a message's sender while the message was in flight,
+ * and the receiver handled no other message in that time, apart from routine ones.
+ */
 export function isOutlivedCrash({ trace, records }, message, { key = '', began }) {
   if (!message || !key.startsWith('crash')) return false;
   const { from, to, sentEventIndex, endEventIndex } = message;
@@ -66,7 +81,10 @@ export function isOutlivedCrash({ trace, records }, message, { key = '', began }
   return records.eventAt(began).node === from && isMeanwhile(began) && !hasHandledAnother;
 }
 
-/** "late" stands only where a message has left a gap, and no mark or heading gives a prepare a value. */
+/**
+ * Returns an error message for each marker that says "in flight" although its message is not, and
+ * for each column of late prepares whose heading gives them a value.
+ */
 function findFalseWords(source, columns) {
   return columns.flatMap((column) =>
     column.marks.flatMap((mark) => {
@@ -98,7 +116,11 @@ function findMisplacedMarks(source, columns) {
   );
 }
 
-/** An answer waits for its server to decide its slot and all before it, and stands after any fault in between. */
+/**
+ * Returns an error message for each reply to a client that the timeline shows too early. A reply
+ * must come after the columns in which its server decided its slot and all earlier slots, and after
+ * any fault that preceded it.
+ */
 function findEarlyAnswers(source, columns) {
   const { trace, snapshot } = source;
   const points = listTurningPoints(columns);
@@ -135,7 +157,11 @@ function findEarlyAnswers(source, columns) {
   });
 }
 
-/** No rejection is followed on its lane by a promise or a vote for a ballot below the one that it saw. */
+/**
+ * Returns an error message wherever the timeline seems to show a broken promise: a server's
+ * rejection, and further right on its lane a promise or a vote for a ballot below the one that it
+ * had seen.
+ */
 function findBrokenPromises({ trace, snapshot }, columns) {
   if (snapshot.violations.length > 0) return [];
   const describe = (journey) => journey && describeMessage(trace.messages[journey.id - 1].message);
@@ -152,7 +178,10 @@ function findBrokenPromises({ trace, snapshot }, columns) {
   });
 }
 
-/** Under a sender's name, each other server that decides was told by that sender, and a round has a majority. */
+/**
+ * Returns an error message for each column that names a sender, but shows a server learning the
+ * decision from someone else. It also reports a decided round that shows no majority of votes.
+ */
 function findFalseSenders({ trace, snapshot }, columns) {
   return columns.flatMap(({ name, marks, proposer, fullHeading, decidedValue }) => {
     const untold = marks
@@ -181,7 +210,10 @@ export function checkTimes(source, { columns }) {
   );
 }
 
-/** Whatever lies under a bar that names a slot belongs to that slot, or to none. */
+/**
+ * Checks the horizontal bars that label a group of timeline columns with a slot. Every column under
+ * such a bar must belong to that slot, or to no slot.
+ */
 export function checkBars(model, { bars, folds, columns }) {
   const places = [
     ...columns.map(({ column, x1, x2 }) => ({ x1, x2, contents: [column] })),
@@ -206,7 +238,10 @@ export function checkBars(model, { bars, folds, columns }) {
   }
 }
 
-/** In *Ballots*, each message and reported vote belongs to the slot that is named above it. */
+/**
+ * Checks that, in the timeline's *Ballots* view, each message and reported vote belongs to the slot
+ * that is named above it.
+ */
 export function checkSlots(source, { columns }) {
   const getSlot = (column) => column?.slotName && Number(column.slotName[0].narrowText);
   for (const [at, column] of columns.entries()) {
@@ -232,7 +267,10 @@ export function checkSlots(source, { columns }) {
   }
 }
 
-/** The first rejection of a leader's accept for a higher ballot is never passed off as a late message. */
+/**
+ * Checks that, when a leader's accept is rejected because of a higher ballot, at least one of that
+ * ballot's rejections is not treated as a late message that may be hidden.
+ */
 export function checkStoppedLeaders(source, { columns }) {
   const isStopping = ({ kind, answer }, column) => {
     if (kind !== 'rejected' || !answer || !column.key.startsWith('accept')) return false;

@@ -9,8 +9,9 @@ import { getChip } from './columnParts.ts';
 import { buildBallotsTimeline, toColumnSource } from './columnTimeline.ts';
 import { buildInstanceColumns } from './instanceColumns.ts';
 
-// What both column pictures must get right in any run, also with bugs and lost disks. The
-// checks that run for every mark use `node:assert`, because `expect` is many times slower.
+// Checks what the timeline's *Instances* and *Ballots* views must get right in any run, even with
+// bugs and lost disks. The checks that run for every marker use `node:assert`, because `expect` is
+// many times slower.
 
 const STATUS_MARKS = ['fault', 'repair', 'leader'];
 const ANSWER_MARKS = ['promised', 'accepted', 'rejected', 'ignored', 'learned'];
@@ -24,7 +25,10 @@ const listDecidedValues = ({ snapshot }, slot) => [
   ...new Set(getSlotFacts(snapshot.facts, slot).learned.map(({ value }) => value)),
 ];
 
-/** Checks the values and the order on each lane of *Instances*. */
+/**
+ * Checks the values and the order of the markers on each server's lane in the timeline's
+ * *Instances* view.
+ */
 export function checkInstances(source) {
   const { snapshot, trace, eventIndex } = source;
   const { columns, stretches } = buildInstanceColumns(toColumnSource(source), { minEntries: 1000 });
@@ -46,7 +50,10 @@ export function checkInstances(source) {
   checkCutOff(source, stretches);
 }
 
-/** Read from the left, a lane's marks must be the server's decisions and changes of status in order. */
+/**
+ * Checks that the markers on a server's lane in the timeline, read from the left, are that server's
+ * decisions and changes of status in order.
+ */
 function checkInstanceLane(source, marks, events) {
   const pending = [...events];
   for (const { kind, label, column } of marks) {
@@ -76,7 +83,10 @@ export function checkProgress(source, columns) {
     checkProposer(source, column);
 }
 
-/** A proposal is in progress only while its proposer runs, has not learned the result, and has not stepped down. */
+/**
+ * Checks a timeline column that shows a proposal as in progress. Its proposer must be up, and must
+ * neither have learned the result nor have stepped down.
+ */
 function checkProposer(
   { snapshot, trace, eventIndex },
   { name, repliesTo, proposer = repliesTo, slot },
@@ -106,7 +116,10 @@ function checkDisks({ records }, columns) {
   }
 }
 
-/** After a partition, exactly the servers that cannot reach a majority are drawn as cut off. */
+/**
+ * Checks that, after a partition, exactly the servers that cannot reach a majority are drawn as cut
+ * off.
+ */
 function checkCutOff({ snapshot, trace, records, eventIndex }, stretches) {
   const changes = trace.networkChanges.filter((at) => at <= eventIndex);
   const hasOnlyPartitions = changes.every((at) => /partition|heal/.test(records.eventAt(at).type));
@@ -120,7 +133,10 @@ function checkCutOff({ snapshot, trace, records, eventIndex }, stretches) {
   ).toEqual(servers.filter((server) => 2 * countReachable(server) <= servers.length));
 }
 
-/** Checks the values and the order on each lane of *Ballots*. */
+/**
+ * Checks the values and the order of the markers on each server's lane in the timeline's *Ballots*
+ * view.
+ */
 export function checkBallots(source, slot) {
   const { columns = [] } = buildBallotsTimeline(source, slot).columns ?? {};
   const { ballots, chosen, learned } = getSlotFacts(source.snapshot.facts, slot);
@@ -149,7 +165,10 @@ export function checkBallots(source, slot) {
   checkDisks(source, columns);
 }
 
-/** A rejection names its cause exactly if something that stands further right on its lane came first. */
+/**
+ * Checks the order of the markers on a server's lane. A marker must say "rejected: saw …" if and
+ * only if a marker further to its right shows an earlier event.
+ */
 function checkBallotOrder({ trace }, marks) {
   const timed = marks.flatMap((mark) => {
     if (STATUS_MARKS.includes(mark.kind)) return { ...mark, at: mark.column.firstStep };
@@ -163,7 +182,10 @@ function checkBallotOrder({ trace }, marks) {
     ).toBe(timed.slice(index + 1).some((other) => other.at < at));
 }
 
-/** No phase or fault that began before a deciding vote stands to the right of its star, apart from its proposer's crash. */
+/**
+ * Checks the position of each column with a star, which marks a chosen value. No phase or fault
+ * that began before the deciding vote may be to its right, except the crash of its proposer.
+ */
 function checkStarOrder(columns) {
   for (const [index, { footer = [], tally, name, proposer }] of columns.entries()) {
     if (!tally || !getText([footer]).startsWith('★')) continue;
@@ -179,7 +201,10 @@ function checkStarOrder(columns) {
   }
 }
 
-/** The arrival of a pale rejection has not made its proposer count it or give up. */
+/**
+ * Checks each rejection that the timeline draws faded because it arrived too late. Its proposer
+ * must not have counted it or given up because of it.
+ */
 function checkPaleReplies({ trace, records }, marks) {
   for (const { kind, reply, message, column } of marks) {
     if (kind !== 'rejected' || reply !== 'late') continue;

@@ -3,7 +3,10 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 
-/** Two clients race under one bug or none, while messages are dropped and held, and servers lose their disks. */
+/**
+ * Plays a random run in which two clients race, with one bug enabled or none, while messages are
+ * dropped and held and servers lose their disks. It calls `onStop` after each fault and at the end.
+ */
 export function playUnsafeRun(protocol, seed, onStop, peers = seed % 4 === 3 ? 5 : 3) {
   const pick = createPicker(protocol, seed);
   const run = openRun({ protocol, peers, clerks: 2 });
