@@ -74,7 +74,7 @@ function votedInGo(line: Line): string {
   return ` NA:${ofGo(vote?.ballot ?? '0.S0')} VA:${vote?.value ?? ''}`;
 }
 
-/** Formats a log line in each supported style. */
+/** For each supported style of student log, a function that formats one log line in that style. */
 export const LOG_FORMATTERS: Readonly<Record<string, (line: Line) => string>> = {
   'DSLabs, --log-level FINEST': (line) => {
     const place = line.slot ?? line.seq;

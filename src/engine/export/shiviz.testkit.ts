@@ -11,7 +11,11 @@ export interface LoggedEvent {
 
 type Log = readonly LoggedEvent[];
 
-/** Parses an uploaded file: the event pattern, the run delimiter, then the log. @throws Error */
+/**
+ * Parses a file as ShiViz does on upload. The file has the regular expression for events, then the
+ * delimiter between runs, then the log.
+ * @throws Error if the file is malformed or has several runs
+ */
 export function parseShiViz(file: string): Log {
   const [parser = '', delimiter = '', ...lines] = file.split('\n');
   if (delimiter !== '') throw new Error('this validator knows one run a file');

@@ -88,8 +88,8 @@ export class PmmcWalk extends RuleCountingWalk {
   }
 
   /**
-   * Reconfigures while one replica is down, fills the window, and shuts down the servers that are
-   * no longer needed.
+   * Reconfigures the cluster while one replica is down, and proposes no-ops to fill PMMC's window
+   * of slots. It then shuts down the servers that are no longer needed.
    */
   replaceMembers(pick: number, other: number): void {
     this.heal(this.retired);

@@ -267,7 +267,10 @@ export class CheckedWalk {
   }
 }
 
-/** Counts rule firings across all runs of a test, to show that the runs were not trivial. */
+/**
+ * Counts how often each protocol rule fires across all random runs of a test, to show that the runs
+ * were not trivial.
+ */
 export class RuleCounts {
   steps = 0;
   private readonly byRule = new Map<string, number>();

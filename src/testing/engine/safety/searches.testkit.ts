@@ -9,7 +9,7 @@ import type { StateSpace } from '#engine/safety/explorer/stateSpace';
 
 type Options = Partial<SearchOptions>;
 
-/** Runs a search to completion, without a clock. */
+/** Runs a model checker search to completion. Its clock is frozen, so no time limit applies. */
 export function runSearch<A>(space: StateSpace<A>, options: Options = {}): SearchResult<A> {
   const search = createSearch(space, { now: () => 0, ...options });
   search.run({});

@@ -70,7 +70,7 @@ export function createExploreRequest(
   };
 }
 
-/** Runs a search to completion, without a clock. */
+/** Runs a model checker search to completion. Its clock is frozen, so no time limit applies. */
 export function runExploration(
   request: ExploreRequest,
   walks?: Parameters<typeof startExploration>[2],

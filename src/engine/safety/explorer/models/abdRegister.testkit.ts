@@ -19,7 +19,10 @@ export type AbdMessage =
   | { readonly type: 'query' | 'ackRecord'; readonly request: number }
   | { readonly type: 'ackQuery' | 'record'; readonly request: number; readonly copy: Copy };
 
-/** A value with its version: a counter and the writer. */
+/**
+ * A server's copy of the register: its version, which is a counter and the writer's id, and its
+ * value.
+ */
 type Copy = readonly [count: number, by: number, value: string];
 
 interface Server {

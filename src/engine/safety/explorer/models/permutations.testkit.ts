@@ -13,8 +13,9 @@ export function permutations(count: number): number[][] {
 }
 
 /**
- * Sorts the first `count` blocks of a row. If each block describes one interchangeable node, the
- * result is the same for every permutation of the nodes.
+ * Sorts the first `count` blocks of `width` numbers in a state's row, for symmetry reduction. If
+ * each block describes one interchangeable node, the result is the same for every permutation of
+ * the nodes.
  */
 export function sortedBlocks(row: RowIds, count: number, width: number): number[] {
   const blocks = Array.from({ length: count }, (_, i) => row.slice(i * width, (i + 1) * width));

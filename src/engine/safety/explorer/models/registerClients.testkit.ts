@@ -9,7 +9,7 @@ export type RegisterMessage =
 
 export interface RegisterClient {
   readonly type: 'client';
-  /** The outstanding request; null when finished. */
+  /** The id of the request whose reply the client is waiting for, or null once it has finished. */
   readonly awaiting: number | null;
 }
 
