@@ -9,7 +9,7 @@ import type { StateSpace } from '#engine/safety/explorer/stateSpace';
 
 type Options = Partial<SearchOptions>;
 
-/** Runs a search to completion, without a clock. */
+/** Runs a model checker search to completion. Its clock is frozen, so no time limit applies. */
 export function runSearch<A>(space: StateSpace<A>, options: Options = {}): SearchResult<A> {
   const search = createSearch(space, { now: () => 0, ...options });
   search.run({});
@@ -28,7 +28,10 @@ export function runModelSearch(model: RowModel, options: Options = {}): SearchRe
   return runSearch(createModelSpace(model), options);
 }
 
-/** The commonly published figures: distinct states, generated states, depth. */
+/**
+ * Returns the three figures that model checkers usually publish for a search: distinct states,
+ * generated states and depth.
+ */
 export function getSearchCounts({ states, generated, depth }: Counted): number[] {
   return [states, generated, depth];
 }

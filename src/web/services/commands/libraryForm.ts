@@ -1,4 +1,7 @@
-/* What the form that calls the Paxos library shows, and what its buttons do. */
+/*
+ * Computes the values in the form with which the user calls the Paxos library, and implements its
+ * Start, Status and Done buttons.
+ */
 
 import { listBetween } from '#engine/history/traceQueries';
 import type { Session } from '#engine/session/session';
@@ -19,7 +22,10 @@ export interface TypedFields {
   readonly value: string | null;
 }
 
-/** The server and the arguments with which the form's buttons would call the library. */
+/**
+ * The server and the arguments with which the buttons of the Paxos library form would call Start,
+ * Status or Done.
+ */
 export interface CallArguments {
   readonly server: Address;
   readonly seq: string;

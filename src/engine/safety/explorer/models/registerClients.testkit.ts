@@ -9,11 +9,14 @@ export type RegisterMessage =
 
 export interface RegisterClient {
   readonly type: 'client';
-  /** The outstanding request; null when finished. */
+  /** The id of the request whose reply the client is waiting for, or null once it has finished. */
   readonly awaiting: number | null;
 }
 
-/** Clients are numbered after the servers, and each writes a different letter. */
+/**
+ * Creates the initial states of the clients, each waiting for the reply to its write. Clients are
+ * numbered after the servers, and each writes a different letter.
+ */
 export function createClients(servers: number, count: number): RegisterClient[] {
   return Array.from({ length: count }, (_, i) => ({ type: 'client', awaiting: servers + i }));
 }
