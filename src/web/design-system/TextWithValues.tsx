@@ -33,9 +33,11 @@ interface TextWithValuesProps {
  */
 export function TextWithValues({ text, values }: TextWithValuesProps): ReactNode {
   const ofScreen = useContext(ValueNamesContext);
-  // Compiling a new regular expression is slow, so leave out the values that `CODE` already
-  // matches.
-  const words = (values ?? ofScreen).filter((value) => value !== '' && !WHOLE_CODE.test(value));
+  // Compiling a new regular expression is slow, so leave out the values that the text does not
+  // contain, and those that `CODE` already matches.
+  const words = (values ?? ofScreen).filter(
+    (value) => value !== '' && text.includes(value) && !WHOLE_CODE.test(value),
+  );
   const longestFirst = words.toSorted((a, b) => b.length - a.length);
   const names = [...CODE, ...longestFirst.map(escapePattern)].join('|');
   const pieces = text.split(new RegExp(`(?<!${WORD})(${names})(?!${WORD})`, 'u'));

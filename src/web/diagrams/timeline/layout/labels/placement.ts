@@ -101,13 +101,8 @@ export function findPosition(
   const arrows = obstacles.arrows.filter(({ x1, x2 }) => x1 < right && x2 > left);
   const strong = arrows.filter(({ arrow }) => arrow.focus !== 'past');
   const past = arrows.filter(({ arrow }) => arrow.focus === 'past');
-  const rivals = obstacles.avoidsNeighbours ? getRivals(request, strong) : [];
-  // One label serves all the copies of a broadcast, or all the replies to it.
-  const own = arrows.filter(
-    ({ arrow: { category, from } }) =>
-      category === request.arrow?.category &&
-      (category !== 'request' || from === request.arrow.from),
-  );
+  // In a crowded timeline most candidates cover an arrow, so the neighbours are often not needed.
+  let neighbours: Neighbours | undefined;
   for (let candidate = 0; candidate < candidates.length && toBeat > 0; candidate++) {
     const box = candidates[candidate] as LabelBox;
     if (box.x < 0 || box.x + box.width > obstacles.width) continue;
@@ -120,8 +115,12 @@ export function findPosition(
     let cost = coversMarker && request.kind !== 'marker' ? 0.5 : 0;
     if (obstacles.stubs?.some((stub) => segmentCrossesBox(stub, widen(box))))
       cost += PAST_ARROW_COST;
-    for (const placed of rivals) cost += NEIGHBOUR_COST * getNearness(box, placed);
-    if (isNearerToAnother(box, own, rivals)) cost += MISLEADING_COST;
+    neighbours ??= getNeighbours(request, arrows, obstacles.avoidsNeighbours ? strong : []);
+    const { rivals } = neighbours;
+    for (let i = 0; i < rivals.length && cost < toBeat; i++)
+      cost += NEIGHBOUR_COST * getNearness(box, rivals[i] as PlacedArrow);
+    if (cost + strongCost >= toBeat) continue;
+    if (isNearerToAnother(box, neighbours)) cost += MISLEADING_COST;
     if (obstacles.avoidsNeighbours && labels.some((other) => isStackedOn(box, other)))
       cost += 2 * NEIGHBOUR_COST;
     if (obstacles.headings?.some((other) => boxesOverlap(box, other, 0.8))) cost += NEIGHBOUR_COST;
@@ -235,6 +234,27 @@ function getRivals(
   return arrows.filter(({ arrow }) => getText(arrow.lines) !== text);
 }
 
+/** The arrows near a label, sorted by whether the label describes them. */
+interface Neighbours {
+  /** The arrows that the label describes: all the copies of a broadcast, or all the replies to it. */
+  readonly own: readonly PlacedArrow[];
+  /** The arrows in focus that have a different text. */
+  readonly rivals: readonly PlacedArrow[];
+  /** The rivals that are not among `own`. */
+  readonly others: readonly PlacedArrow[];
+}
+
+function getNeighbours(
+  request: LabelRequest,
+  arrows: readonly PlacedArrow[],
+  avoided: readonly PlacedArrow[],
+): Neighbours {
+  const isOwn = ({ arrow: { category, from } }: PlacedArrow): boolean =>
+    category === request.arrow?.category && (category !== 'request' || from === request.arrow.from);
+  const rivals = getRivals(request, avoided);
+  return { own: arrows.filter(isOwn), rivals, others: rivals.filter((one) => !isOwn(one)) };
+}
+
 const getNearness = (box: Box, placed: PlacedArrow): number =>
   Math.max(0, 1 - getBoxDistance(placed, box) / NEIGHBOUR_DISTANCE);
 
@@ -244,12 +264,7 @@ const getNearness = (box: Box, placed: PlacedArrow): number =>
  */
 const MIDDLE_WEIGHT = 0.01;
 
-function isNearerToAnother(
-  box: Box,
-  own: readonly PlacedArrow[],
-  rivals: readonly PlacedArrow[],
-): boolean {
-  const others = rivals.filter((placed) => !own.includes(placed));
+function isNearerToAnother(box: Box, { own, others }: Neighbours): boolean {
   if (others.length === 0 || own.length === 0) return false;
   const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   const measure = (placed: PlacedArrow): number =>
