@@ -1,4 +1,4 @@
-import { group, max, min, range } from 'd3-array';
+import { bisectLeft, group, max, min } from 'd3-array';
 import { binarySearchFirst } from '#lib/binarySearch';
 import { isJsonEqual } from '#lib/json';
 import { type ChosenValue, getSlotFacts } from '#protocols/api/historyVariables';
@@ -119,6 +119,10 @@ const indexRequests = createAppendOnlyIndex(({ message }: TracedMessage) => {
 
 const indexAttempts = createAppendOnlyIndex(({ slot }: Attempt) => slot ?? 'all');
 
+const indexBallots = createAppendOnlyIndex(
+  ({ slot, ballot }: Attempt) => `${slot ?? 'all'} ${formatBallot(ballot)}`,
+);
+
 const indexProposals = createAppendOnlyIndex((event: SlotEvent) =>
   event.kind === 'proposal' ? `${event.server} ${event.slot}` : null,
 );
@@ -191,14 +195,18 @@ function listRequests(
 /**
  * Gives access to a slot's rounds, or to the leader elections if `key` is `'all'`, in the order in
  * which they began. `at` returns the one at a position in that order, and `countUpTo` counts those
- * that had begun by an event.
+ * that had begun by an event. `findRanks` returns the positions of those that used a ballot.
  */
 function selectAttempts({ trace: { attempts } }: RunSource, key: number | 'all') {
   const indexes = indexAttempts(attempts).get(key) ?? [];
   const at = (rank: number): Attempt | undefined => attempts[indexes[rank] ?? -1];
   const countUpTo = (eventIndex: number): number =>
     binarySearchFirst(indexes.length, (rank) => (at(rank) as Attempt).startedAt > eventIndex);
-  return { at, countUpTo };
+  const findRanks = (ballot: Ballot): number[] =>
+    (indexBallots(attempts).get(`${key} ${formatBallot(ballot)}`) ?? []).map((index) =>
+      bisectLeft(indexes, index),
+    );
+  return { at, countUpTo, findRanks };
 }
 
 /**
@@ -333,9 +341,7 @@ export function findContest(
   const { chosen, proposed } = getSlotFacts(snapshot.facts, slot);
   const latestRank = Math.max(firstRank, endRank - maxBallots);
   const findRank = ({ ballot }: ChosenValue): number =>
-    range(firstRank, endRank).find((rank) =>
-      isSameBallot((attempts.at(rank) as Attempt).ballot, ballot),
-    ) ?? firstRank;
+    attempts.findRanks(ballot).find((rank) => rank >= firstRank && rank < endRank) ?? firstRank;
   const startRank = Math.min(latestRank, ...chosen.map(findRank));
   const earlierCount = startRank - firstRank;
   const firstEvent = earlierCount > 0 ? (attempts.at(startRank) as Attempt).startedAt : openedAt;

@@ -1,4 +1,4 @@
-import { groups } from 'd3-array';
+import { greatest, groups } from 'd3-array';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { getServerDataAt } from '#protocols/api/serverData';
 import { getAcceptorsAt } from '#protocols/registry/members';
@@ -80,6 +80,26 @@ export function listPhases(source: RunSource, { slot, ballots }: Contest): reado
     (['prepare', 'accept'] as const).flatMap((kind) => getPhase(source, slot, ballot, kind) ?? []),
   );
   return phases.sort((a, b) => a.startedAt - b.startedAt);
+}
+
+/**
+ * Returns the furthest phase that these ballots began from the event `since` and before the event
+ * `before`. That is the latest phase 2, or the latest phase 1 if there is none.
+ */
+export function findFurthestPhase(
+  source: RunSource,
+  { slot, ballots }: Pick<Contest, 'slot' | 'ballots'>,
+  since: number,
+  before: number,
+): BallotPhase | undefined {
+  for (const kind of ['accept', 'prepare'] as const) {
+    const getStart = ({ messages }: ContestBallot): number =>
+      messages.find(({ message }) => getMessageCategory(message) === kind)?.sentEventIndex ?? -1;
+    const begun = ballots.filter((one) => getStart(one) >= since && getStart(one) < before);
+    const latest = greatest(begun.toReversed(), getStart);
+    if (latest) return getPhase(source, slot, latest, kind) ?? undefined;
+  }
+  return undefined;
 }
 
 /**

@@ -39,7 +39,7 @@ async function countSteps(name, protocol, scale) {
 test.each([
   ['duel', 'basic', 2],
   ['livelock', 'basic', 1.5],
-  ['livelock', 'pmmc', 2],
+  ['livelock', 'pmmc', 1.5],
   ['minority', 'basic', 1.5],
   ['catch-up', 'basic', 1.5],
   ['catch-up', 'pmmc', 2.2],
@@ -52,6 +52,17 @@ test.each([
       expect(longer[i] / shorter[i], picture).toBeLessThan(limit);
   },
 );
+
+test('Slots looks up a contested slot only a few times in a step of a livelock', async () => {
+  const session = await openBranch(playUnhealthyRun('livelock', 'pmmc', 10));
+  session.choosePicture('instances');
+  drawSandbox(session);
+  const lookUps = await countCalls(() => {
+    session.playback.stepToChange();
+    drawSandbox(session);
+  }, 'findContest');
+  expect(lookUps).toBeLessThan(15);
+});
 
 describe('Ballots in a long duel', () => {
   async function openDuel() {

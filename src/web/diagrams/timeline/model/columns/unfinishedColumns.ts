@@ -6,12 +6,12 @@
 import { groups } from 'd3-array';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import type { ProposalEvent } from '#engine/history/slotTrace';
-import { findContest, findReply } from '#engine/narration/facts/ballots/contest';
+import { type Contest, findContest, findReply } from '#engine/narration/facts/ballots/contest';
 import {
   type AcceptorResponse,
   type BallotPhase,
   findDecidingVote,
-  listPhases,
+  findFurthestPhase,
 } from '#engine/narration/facts/ballots/phases';
 import { listChoices } from '#engine/narration/facts/bands/bandResult';
 import { findSlotDecision } from '#engine/narration/facts/slots/firstDecisions';
@@ -99,8 +99,20 @@ interface Progress {
  */
 const PROGRESS = new WeakMap<ProposalEvent, Progress & { readonly seenIn: object | undefined }>();
 
-const findFurthest = (phases: readonly BallotPhase[]): BallotPhase | undefined =>
-  phases.findLast(({ kind }) => kind === 'accept') ?? phases.at(-1);
+/** The contests that one build of the columns has looked up, by slot and event. */
+const CONTESTS = new WeakMap<ColumnSource, Map<string, Contest | null>>();
+
+/**
+ * Returns a slot's competing ballots as they were at the event `then`. In a livelock dozens of
+ * columns are about the same slot, so they share the result.
+ */
+function findContestAt(source: ColumnSource, then: ColumnSource, slot: number): Contest | null {
+  const known = CONTESTS.get(source) ?? new Map<string, Contest | null>();
+  CONTESTS.set(source, known);
+  const key = `${slot} ${then.eventIndex}`;
+  if (!known.has(key)) known.set(key, findContest(then, slot, 1));
+  return known.get(key) ?? null;
+}
 
 function findProgress(source: ColumnSource, entry: UnfinishedEntry): Progress {
   const { proposal, lastEvent, overtakenAt } = entry;
@@ -110,13 +122,13 @@ function findProgress(source: ColumnSource, entry: UnfinishedEntry): Progress {
   const known = PROGRESS.get(proposal);
   if (known && known.seenIn === seenIn) return known;
   const then = goBackTo(source, lastEvent);
-  const contest = findContest(then, proposal.slot, 1);
+  const contest = findContestAt(source, then, proposal.slot);
   const ballots = contest?.ballots.filter(({ proposer }) => proposer === proposal.server) ?? [];
-  const own = (contest ? listPhases(then, { ...contest, ballots }) : []).filter(
-    ({ startedAt }) => startedAt >= proposal.eventIndex,
-  );
-  const interrupted = findFurthest(own.filter(({ startedAt }) => startedAt < overtakenAt));
-  const progress = { interrupted, latest: findFurthest(own), seenIn };
+  const findFurthest = (before: number): BallotPhase | undefined =>
+    findFurthestPhase(then, { slot: proposal.slot, ballots }, proposal.eventIndex, before);
+  const latest = findFurthest(Infinity);
+  const interrupted = latest && latest.startedAt < overtakenAt ? latest : findFurthest(overtakenAt);
+  const progress = { interrupted, latest, seenIn };
   PROGRESS.set(proposal, progress);
   return progress;
 }
