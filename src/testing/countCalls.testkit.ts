@@ -5,7 +5,11 @@ import { Session } from 'node:inspector/promises';
  * number is the same on every machine.
  * @param name if given, only functions with this name are counted
  */
-export async function countCalls(work: () => void, name?: string): Promise<number> {
+export async function countCalls(
+  work: () => void,
+  name?: string,
+  { mayBeZero = false } = {},
+): Promise<number> {
   const inspector = new Session();
   inspector.connect();
   try {
@@ -18,7 +22,8 @@ export async function countCalls(work: () => void, name?: string): Promise<numbe
       .flatMap(({ functions }) => functions)
       .filter(({ functionName }) => name === undefined || functionName === name)
       .reduce((sum, { ranges }) => sum + (ranges[0]?.count ?? 0), 0);
-    if (count === 0) throw new Error(`No call of ${name ?? 'any function'} was counted.`);
+    if (count === 0 && !mayBeZero)
+      throw new Error(`No call of ${name ?? 'any function'} was counted.`);
     return count;
   } finally {
     inspector.disconnect();

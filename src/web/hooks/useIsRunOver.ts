@@ -1,5 +1,5 @@
-import { useMemo } from 'react';
-import { findNextStop } from '#engine/narration/stops/stops';
+import { useEffect, useMemo, useState } from 'react';
+import { advanceSearch, type StopSearch, searchNextStop } from '#engine/narration/stops/stops';
 import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import { usePageSession, useSession } from './useSession.ts';
 
@@ -17,9 +17,23 @@ export function useIsRunOver(): boolean {
     return isAtEnd && !isStep ? snapshot : null;
   });
   const keepsSending = useSession((state) => state.keepsSending);
-  return useMemo(
-    () =>
-      !keepsSending && end !== null && findNextStop({ ...record, ...store.getState() }) === null,
-    [keepsSending, end, record, store],
-  );
+  const started = useMemo(() => {
+    if (keepsSending || !end) return null;
+    const search = searchNextStop({ ...record, ...store.getState() });
+    return { search, end, first: advanceSearch(search) };
+  }, [keepsSending, end, record, store]);
+
+  // The next stop may be thousands of events away, so a long search goes on between frames.
+  const [fruitless, setFruitless] = useState<StopSearch | null>(null);
+  useEffect(() => {
+    if (!started || started.first.done) return;
+    let timer = setTimeout(function searchOn() {
+      if (store.getState().snapshot !== started.end) return;
+      const next = advanceSearch(started.search);
+      if (!next.done) timer = setTimeout(searchOn);
+      else if (next.value === null) setFruitless(started.search);
+    });
+    return () => clearTimeout(timer);
+  }, [started, store]);
+  return started !== null && (started.first.value === null || fruitless === started.search);
 }

@@ -5,8 +5,8 @@
  */
 
 import { cursorAt, type RunCursor } from '../../history/visibleChanges.ts';
-import type { Stop } from './stops.ts';
-import { getStops, isCollectionStop } from './stops.ts';
+import { runGeneratorToEnd } from '../../scenario/sharing/replay.ts';
+import { isCollectionStop, type Stop, type StopSearch, scanStops } from './stops.ts';
 
 /**
  * Whether *Play* continues from the event `eventIndex` to this stop (a point at which playback
@@ -20,20 +20,42 @@ export const isStopToPlay = (stop: Stop, eventIndex: number): boolean =>
 
 /**
  * Yields the points at which *Play* pauses, from the current event until nothing is left to play.
+ * It also yields null for each event that it reads, so that a caller can interrupt the search.
  */
-export function* getStopsUntilRest(cursor: RunCursor): Generator<Stop> {
-  for (const stop of getStops(cursor)) {
-    if (isStopToPlay(stop, cursor.eventIndex)) yield stop;
+function* scanStopsUntilRest(cursor: RunCursor): Generator<Stop | null> {
+  for (const stop of scanStops(cursor)) {
+    yield stop && isStopToPlay(stop, cursor.eventIndex) ? stop : null;
     // The rounds that follow would scroll the wait that ended the duel out of view.
-    if (stop.endsDuel && stop.step.eventIndex >= cursor.length) return;
+    if (stop?.endsDuel && stop.step.eventIndex >= cursor.length) return;
   }
 }
 
-/** Returns the next point at which *Play* pauses, or null if the run has nothing left to play. */
-export function findStopToPlay(cursor: RunCursor): Stop | null {
-  const [stop] = getStopsUntilRest(cursor);
-  return stop ?? null;
+/**
+ * Yields the points at which *Play* pauses, from the current event until nothing is left to play.
+ */
+export function* getStopsUntilRest(cursor: RunCursor): Generator<Stop> {
+  for (const stop of scanStopsUntilRest(cursor)) if (stop) yield stop;
 }
+
+/**
+ * Searches for the next point at which *Play* pauses. The result is null if the run has nothing
+ * left to play.
+ * @param isPassed whether to search on past a stop
+ */
+export function* searchStopToPlay(
+  cursor: RunCursor,
+  isPassed?: (stop: Stop) => boolean,
+): StopSearch {
+  for (const stop of scanStopsUntilRest(cursor)) {
+    if (stop && !isPassed?.(stop)) return stop;
+    yield;
+  }
+  return null;
+}
+
+/** Returns the next point at which *Play* pauses, or null if the run has nothing left to play. */
+export const findStopToPlay = (cursor: RunCursor): Stop | null =>
+  runGeneratorToEnd(searchStopToPlay(cursor));
 
 /**
  * Whether *Play* would have nothing left to play at the current event, ignoring any actions that

@@ -7,6 +7,7 @@ import { createWaitTracer } from '../../history/waitTrace.ts';
 import { findNextStop, searchPreviousStop } from '../../narration/stops/stops.ts';
 import { runGeneratorToEnd } from '../../scenario/sharing/replay.ts';
 import { getLogProgress } from '../../snapshot/logMarkers.ts';
+import { getHoldUp } from '../views/holdUp.ts';
 
 /** @param clockReadMs the time that each event takes */
 async function open({ run, runPath, length }, clockReadMs = 0) {
@@ -64,6 +65,19 @@ describe('a distant stop', () => {
     expect(state().captionTopic).not.toBe('event');
   });
 
+  test.each([0.01, 1])('Play at speed %d looks for the stop over several frames', async (speed) => {
+    const branch = playUnhealthyRun('catch-up', 'basic', 10);
+    const stop = findNextStop(branch);
+    expect(stop.step.eventIndex - branch.length).toBeGreaterThan(4000);
+    const { session, state, frames } = await open(branch, EVENT_MS);
+    session.playback.setSpeed(speed);
+    const counts = [await countCalls(() => session.playback.playOn(), 'stepAhead')];
+    while (state().eventIndex === branch.length)
+      counts.push(await countCalls(() => frames(1), 'stepAhead', { mayBeZero: true }));
+    expect(Math.max(...counts)).toBeLessThan(2500);
+    expect(state().playing).toBe(true);
+  });
+
   test('a pause on the way leaves the page at the event that the run has reached', async () => {
     const branch = playUnhealthyRun('catch-up', 'basic', 4);
     const { session, state, frames } = await open(branch, EVENT_MS);
@@ -94,6 +108,20 @@ describe('a distant stop', () => {
 test('the retries of a minority are seen to be futile within a few hundred events', async () => {
   const branch = playUnhealthyRun('minority', 'multi', 1);
   expect(await countCalls(() => findNextStop(branch), 'findParts')).toBeLessThan(1000);
+});
+
+test('seeking back in a duel does not simulate again whether it will end', async () => {
+  async function countSimulations(seeks) {
+    const branch = playUnhealthyRun('duel', 'basic', 2);
+    const { session, state } = await open(branch);
+    return countCalls(() => {
+      for (let i = 0; i < seeks; i++) {
+        session.playback.seek(branch.length - 10 * i);
+        expect(getHoldUp(state()).remedy).toBeDefined();
+      }
+    }, 'lookAhead');
+  }
+  expect(await countSimulations(10)).toBe(await countSimulations(1));
 });
 
 test('a PMMC leader that catches up runs each commander only a few times', async () => {

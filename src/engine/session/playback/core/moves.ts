@@ -1,6 +1,6 @@
 import type { Branch } from '../../../history/branch.ts';
 import type { RequestedStop } from '../../../history/slides.ts';
-import type { Stop, StopSearch } from '../../../narration/stops/stops.ts';
+import { advanceSearch, type Stop, type StopSearch } from '../../../narration/stops/stops.ts';
 import type { Snapshot } from '../../../scenario/run.ts';
 import { runInFrameChunks } from './chunkedWork.ts';
 import { getRunLimitWarning } from './runLimits.ts';
@@ -16,13 +16,6 @@ export function goToStop(core: SessionCore, stop: Stop | null, slide?: Requested
   core.clock.set(core.branch().snapshot.world.now);
   core.show(slide, stop ? (stop.milestone ?? 'outcome') : 'event');
 }
-
-/**
- * The maximum number of events that a cursor move reads or simulates synchronously. An ordinary
- * move needs fewer, so it never shows a progress indicator and can always be animated, however slow
- * the computer is.
- */
-const MAX_EVENTS_AT_ONCE = 1200;
 
 /**
  * Runs a search for a stop (a point at which *Next phase* pauses), and simulates the branch up to
@@ -47,8 +40,7 @@ export function goToFoundStop(
   }
 
   const way = walk();
-  let next = way.next();
-  for (let count = 0; count < MAX_EVENTS_AT_ONCE && !next.done; count++) next = way.next();
+  let next = advanceSearch(way);
   runInFrameChunks(core, {
     label,
     last: null,

@@ -41,12 +41,13 @@ export interface LegPlayer {
    * Returns the virtual time to advance to in this frame. Returns null if the clock should not
    * advance, and undefined if there is no further stop (a point at which the caption changes) to
    * travel to.
+   * @param findWay returns undefined while it is still searching, and is then called again
    */
   travel(
     now: Micros,
     elapsedMs: number,
     speed: number,
-    findWay: () => Way | null,
+    findWay: () => Way | null | undefined,
   ): Micros | null | undefined;
 }
 
@@ -112,8 +113,11 @@ export function createLegPlayer(getBranch: () => Branch, getCaption: () => strin
       leg = undefined;
     },
     travel(now, elapsedMs, speed, findWay) {
-      if (leg === undefined || (leg && isOutdated(leg, speed)))
-        leg = beginLeg(findWay(), now, speed);
+      if (leg === undefined || (leg && isOutdated(leg, speed))) {
+        const way = findWay();
+        if (way === undefined) return null;
+        leg = beginLeg(way, now, speed);
+      }
       if (!leg) return undefined;
       leg.elapsedMs += elapsedMs;
       const { at } = leg.last.event;

@@ -8,8 +8,8 @@ import {
   isMilestone,
   resumeMilestones,
 } from '../../../narration/stops/milestones.ts';
-import { getStopsUntilRest } from '../../../narration/stops/rest.ts';
-import type { Stop } from '../../../narration/stops/stops.ts';
+import { searchStopToPlay } from '../../../narration/stops/rest.ts';
+import { advanceSearch } from '../../../narration/stops/stops.ts';
 import { stopsOnlyAtCaptions } from '../../../scenario/runKinds.ts';
 import type { CaptionTopic } from '../../state/state.ts';
 import { isPassedInBacklog, turnsToNextRequest } from './backlog.ts';
@@ -50,6 +50,7 @@ export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): 
   let find: MilestoneFinder = () => null;
   let steps: BranchStep[] = [];
   let latest: Milestone | 'routine' | null = null;
+  let search: ReturnType<typeof searchWay> | null = null;
 
   const toTopic = (milestone: Milestone | null): typeof latest =>
     milestone && isPassedInBacklog(milestone, getBranch()) ? 'routine' : milestone;
@@ -60,15 +61,18 @@ export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): 
     !turnsToNextRequest(milestone) &&
     toTopic(milestone) === 'routine';
 
-  function findEndOfWay(): Stop | null {
-    for (const stop of getStopsUntilRest(getBranch()))
-      if (!continuesRoutine(stop.milestone)) return stop;
-    return null;
+  /** Continues the search for the events up to the next stop. Returns undefined until it has ended. */
+  function findWay(): Way | null | undefined {
+    search ??= searchWay();
+    const next = advanceSearch(search);
+    if (!next.done) return undefined;
+    search = null;
+    return next.value;
   }
 
-  function findWay(): Way | null {
+  function* searchWay(): Generator<void, Way | null, void> {
     const branch = getBranch();
-    const stop = findEndOfWay();
+    const stop = yield* searchStopToPlay(branch, ({ milestone }) => continuesRoutine(milestone));
     if (!stop) return null;
     const way: BranchStep[] = [];
     for (const step of branch.stepsAfter(branch.eventIndex)) {
@@ -77,6 +81,7 @@ export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): 
       // way here.
       const isLastAnswer = !stop.milestone && isAnswer(step);
       if (step.eventIndex === stop.step.eventIndex || isLastAnswer || isScriptedFault(step)) break;
+      yield;
     }
     if (latest === 'routine') return { steps: way, maxTravelMs: ROUND_MS };
     if (isToldByComingCaption(branch)) return { steps: way, keepsCaption: true };
@@ -92,6 +97,7 @@ export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): 
       const resumed = resumeMilestones(getBranch());
       find = resumed.find;
       steps = [];
+      search = null;
       legs.forgetWay();
       if (shown === latest) return;
       if (typeof shown === 'object') latest = toTopic(shown);
@@ -103,6 +109,7 @@ export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): 
       else legs.markAsRead();
     },
     noteEvent() {
+      search = null;
       const step = getStep(getBranch());
       const next = getBranch().upcoming();
       if (step) steps.push(step);

@@ -19,8 +19,8 @@ export interface FrameTime {
 export interface Pacer {
   /**
    * Call this whenever the run or the cursor has changed other than through playback.
-   * @param goesOn whether to continue through garbage collection and futile retries, instead of
-   *   ending playback before them
+   * @param goesOn whether to continue through garbage collection and futile retries, if nothing
+   *   else is left to play
    */
   reset(goesOn?: boolean): void;
   /**
