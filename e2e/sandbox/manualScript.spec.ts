@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { toolScript } from '../../scripts/test/runNode.mjs';
 
-const MANUAL = new URL('../../docs/sandbox.md', import.meta.url);
+const MANUAL = new URL('../../docs/automation.md', import.meta.url);
 
 test('the manual’s Playwright script passes as printed', ({ baseURL, launchOptions }, info) => {
   const script = /```js\n(.*?)```/s.exec(readFileSync(MANUAL, 'utf8'))?.[1] ?? '';
