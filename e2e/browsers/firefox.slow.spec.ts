@@ -57,7 +57,10 @@ async function press(page, name: string): Promise<void> {
       (button) =>
         button.checkVisibility() && (button.ariaLabel ?? button.textContent.trim()) === wanted,
     );
-  await (await page.waitForFunction(`(${find})(${JSON.stringify(name)})`)).click();
+  await expect
+    .poll(async () => (await page.evaluateHandle(find, name)).asElement() !== null, { timeout: 0 })
+    .toBe(true);
+  await (await page.evaluateHandle(find, name)).click();
 }
 
 async function createLink(page): Promise<string> {
