@@ -7,6 +7,7 @@ import { SECURITY_HEADERS } from './securityHeaders.mjs';
 /** Content types of the built page's files. The security headers disable MIME sniffing. */
 export const CONTENT_TYPES = new Map([
   ['.css', 'text/css; charset=utf-8'],
+  ['.gif', 'image/gif'],
   ['.html', 'text/html; charset=utf-8'],
   ['.js', 'text/javascript; charset=utf-8'],
   ['.json', 'application/json'],

@@ -1,3 +1,4 @@
+import { LAB_GUIDE } from '../labGuide.ts';
 import { splitLines, type TextFile } from './logEntries.ts';
 import { parseTestOutput } from './testOutput.ts';
 
@@ -34,10 +35,13 @@ export function adviseOnTestOutput(files: readonly TextFile[]): string | null {
       if (output?.type === 'test') runner = output.runner;
       if (output?.type === 'subtest' || output?.type === 'test-end') runner ??= 'go';
     }
-  return runner && `this is only the output of tests, without Paxos events: ${ADVICE[runner]}`;
+  const names = files.map(({ name }) => name).join(', ');
+  return (
+    runner && `There are no Paxos events in ${names}, only the output of tests. ${ADVICE[runner]}`
+  );
 }
 
 const ADVICE = {
-  go: 'add trace.go to your package, log events as "Checking your lab" in the manual shows, and check the paxos.jsonl that it writes',
-  dslabs: 'run the tests with "--log-level FINEST", and save their output with "> paxos.log 2>&1"',
+  go: `Add trace.go to your package, and log events as ${LAB_GUIDE} shows. Then check the file paxos.jsonl that it writes.`,
+  dslabs: 'Run the tests with "--log-level FINEST", and save their output with "> paxos.log 2>&1".',
 } as const;

@@ -1,3 +1,4 @@
+import { LAB_GUIDE } from '../labGuide.ts';
 import { describePart, type Field, type UnknownField } from '../lines/fieldNames.ts';
 import { rateFit } from '../lines/fieldShapes.ts';
 import type { Obstacle } from '../lines/logEntries.ts';
@@ -5,7 +6,7 @@ import type { Obstacle } from '../lines/logEntries.ts';
 // Students copy a suggested rule unchanged, so a field is suggested only if the log clearly
 // identifies it.
 
-const LOG_JSON = 'log JSON lines with a trace writer (see docs/importing-traces.md)';
+const LOG_JSON = `log JSON lines with a trace writer (see ${LAB_GUIDE})`;
 const PATTERNS = 'your patterns (--patterns FILE, or Edit patterns… in the page)';
 const UNSUPPORTED_FORM = `This form of message is not supported, so ${LOG_JSON}.`;
 

@@ -40,7 +40,10 @@ export const getLessonLink = (scenario: string): string => `#view=stage&scenario
  * Returns the theme that the page will start with: the one in the URL, or else the stored one. An
  * embed ignores the stored theme.
  */
-export function getStartTheme(hash: string, { preferences }: StoredState): Preferences['theme'] {
+export function getStartTheme(
+  hash: string,
+  { preferences }: Pick<StoredState, 'preferences'>,
+): Preferences['theme'] {
   const options = readOptions(hash);
   const asked = options.get('theme');
   if (asked === 'light' || asked === 'dark' || asked === 'projector') return asked;

@@ -6,6 +6,7 @@ import { readProgressText } from '../../services/course/courseProgress.ts';
 import { hasPlaylistToContinue } from '../../services/course/playlistProgress.ts';
 import { getFileUrl } from '../../services/scenarios/bundledFiles.ts';
 import { loadTabState } from '../browserTabState.ts';
+import { applyStartTheme } from './applyStartTheme.ts';
 import {
   getPictureLink,
   getStartTheme,
@@ -29,13 +30,6 @@ const stored: StoredState = {
   restoresSession: (urlHasContent) => loadTabState(urlHasContent) !== null,
 };
 
-function applyTheme(): void {
-  const theme = getStartTheme(location.hash, stored);
-  const system = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
-  const followsSystem = theme === 'system' || matchMedia('(forced-colors: active)').matches;
-  document.documentElement.dataset.theme = followsSystem ? system : theme;
-}
-
 function startsInReadingLayout(): boolean {
   const isLecturing =
     browserLayoutStorage.load().hasLargeSlides ||
@@ -53,7 +47,7 @@ async function showPicture(): Promise<void> {
   if (!message) return;
   document.querySelector('.first-picture')?.remove();
   document.title = DEFAULT_TITLE;
-  applyTheme();
+  applyStartTheme(stored);
   const link = getPictureLink(location.hash, stored);
   const findUrl = ({ pictureUrls }: PicturedScreen): string | undefined =>
     pictureUrls.find(([pictured]) => pictured === link)?.[1];
@@ -126,7 +120,7 @@ function whenPageScriptArrived(): Promise<void> {
  */
 const tryToShowPicture = (): void => void showPicture().catch(() => {});
 
-applyTheme();
+applyStartTheme(stored);
 document.addEventListener('readystatechange', explainSandbox, { once: true });
 // DOMContentLoaded would wait for the page's script.
 document.addEventListener('readystatechange', tryToShowPicture, { once: true });

@@ -2,6 +2,7 @@ import { X } from 'lucide-react';
 import type { Problem as Trouble } from '#engine/session/state/state';
 import { findViolation } from '#engine/snapshot/violations';
 import { SaveRunButton } from '../../components/buttons/SaveRunButton.tsx';
+import { TextWithManualLink } from '../../components/ManualLink.tsx';
 import { useSession, useSessionPart } from '../../hooks/useSession.ts';
 import { showViolationProof } from '../../services/safetyPanelStore.ts';
 import { isPageReachable } from '../../services/scenarios/bundledFiles.ts';
@@ -15,7 +16,8 @@ export function ProblemAlert() {
   const problem = useSession((state) => state.problem);
   if (!problem) return null;
   const { title, reason, broken, suggestion, recovery } = problem;
-  const isSentence = Boolean(broken) || recovery === 'reloading';
+  // A parser's error, such as "line 3: expected a number", is set as code.
+  const isSentence = Boolean(broken) || recovery === 'reloading' || /^[A-Z].*\.$/.test(reason);
   return (
     <div className="problem" data-broken={broken?.kind}>
       <div>
@@ -23,7 +25,9 @@ export function ProblemAlert() {
           {/* The caption and the verdict already show a violation, but only an alert is heard at once. */}
           {broken && <span className="visually-hidden">{`${title} `}</span>}
           <strong>{broken ? 'What must hold' : title}</strong>
-          <p className={isSentence ? 'problem-message' : 'mono'}>{reason}</p>
+          <p className={isSentence ? 'problem-message' : 'mono'}>
+            <TextWithManualLink text={reason} />
+          </p>
           {!broken && <p>{recovery ? 'The run is kept.' : 'What is on the screen was kept.'}</p>}
         </div>
         {broken && <ViolationActions broken={broken} />}

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { formatLineReference, type ImportedTrace } from '#coursework/lab-checker/trace';
+import { TextWithManualLink } from '../../../components/ManualLink.tsx';
 import { findCitations } from '../model/citations.ts';
 
 export interface LineLinks {
@@ -22,7 +23,9 @@ export function CitingText({ text, links: { trace, onGoToLine } }: Props): React
     const closing = /^[),.]*/.exec(text.slice(end))?.[0] ?? '';
     const label = text.slice(start, end);
     parts.push(
-      <span key={`before ${start}`}>{text.slice(done, start - opening.length)}</span>,
+      <span key={`before ${start}`}>
+        <TextWithManualLink text={text.slice(done, start - opening.length)} />
+      </span>,
       <span key={start} className="trace-citation">
         {opening}
         <button
@@ -41,7 +44,7 @@ export function CitingText({ text, links: { trace, onGoToLine } }: Props): React
   return (
     <span>
       {parts}
-      {text.slice(done)}
+      <TextWithManualLink text={text.slice(done)} />
     </span>
   );
 }

@@ -1,0 +1,9 @@
+import { getStartTheme, type StoredState } from './choosePicture.ts';
+
+/** Gives a page that the app does not render the theme that the user or the link has chosen. */
+export function applyStartTheme(stored: Pick<StoredState, 'preferences'>): void {
+  const theme = getStartTheme(location.hash, stored);
+  const system = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
+  const followsSystem = theme === 'system' || matchMedia('(forced-colors: active)').matches;
+  document.documentElement.dataset.theme = followsSystem ? system : theme;
+}
