@@ -39,8 +39,8 @@ export interface Attempt {
   /** Whether some server had already decided the slot when this attempt began. */
   readonly isRedundant: boolean;
   /**
-   * The value that the server wanted to get chosen. `value` is the one that it actually sent in its
-   * accepts at the event `proposedAt`, and may have been adopted from another ballot.
+   * The value that the server wanted to get chosen. It can differ from `value`, which the server
+   * sent in its accepts at the event `proposedAt` and may have adopted from another ballot.
    */
   readonly ownValue: Value | null;
   readonly value: Value | null;

@@ -58,9 +58,9 @@ const MAX_CLIENT_DELAY = 1_000_000;
 
 /**
  * Returns the timer to fire next in a run with manual delivery, which is normally the earliest one.
- * A script can leave a client's timeout overdue, however, and without a leader each retry uses up
- * another instance. So if the servers can reach each other, the timer of a server with unfinished
- * instances goes before the client's.
+ * In a protocol without a leader, if the servers can reach each other, the timer of a server with
+ * unapplied instances goes before a client's timeout. Otherwise a client whose timeout a script has
+ * left overdue would retry first, and each retry uses up another instance.
  */
 function findNextTimer(snapshot: Snapshot): PendingTimer | undefined {
   const { world, protocol } = snapshot;

@@ -63,8 +63,8 @@ export interface LearnedSlot extends MissedSlot {
   readonly causeId: number | null;
   /**
    * The message from which the server learned the value. That is normally the decision message. If
-   * the server ran a round of its own, it is the promise that reported the value before the server
-   * sent its accepts.
+   * the server ran both Paxos phases itself, it is the promise that reported the value before the
+   * server sent its accepts.
    */
   readonly report: Pick<TracedMessage, 'id' | 'from'> | undefined;
 }

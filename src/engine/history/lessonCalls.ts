@@ -87,10 +87,10 @@ export function getPendingLessonCalls(branch: Branch, lastEvent = branch.eventIn
 }
 
 /**
- * Returns the script's calls that are still made after the user has changed a lesson's run. The
- * change concerns the requests already in progress, so later calls are dropped, but the script's
- * first call is kept if it has not been made yet. Lessons in which servers decide alone, without
- * Paxos, keep all their calls, because a request takes no time there.
+ * Returns the script's calls that are still made after the user has changed a lesson's run.
+ * Normally that is only the script's first call, if it has not been made yet, because the user's
+ * change is about the requests already in progress. A lesson in which servers decide alone, without
+ * Paxos, keeps all its remaining calls, because its requests finish instantly.
  * @param first the index of the first script step that has not been played
  */
 function selectCalls(scenario: Scenario, first: number): PendingCall[] {

@@ -82,8 +82,8 @@ export interface ExperimentTopic {
    */
   readonly slot: number | undefined;
   /**
-   * The indexes of the script steps from which the script reaches its next caption without
-   * delivering or awaiting anything.
+   * The indexes of the script's caption steps, and of the steps that lead straight to a caption
+   * with no step in between that delivers or awaits a message.
    */
   readonly stepsBeforeCaption: ReadonlySet<number>;
   /**
@@ -123,8 +123,8 @@ export function findExperimentTopic(scenario: Scenario): ExperimentTopic | null 
 
 /**
  * Creates a tracker that records the event index at which a branch reaches each slide or question.
- * A script never skips one, even when it skips impossible steps, so those reached are always the
- * first ones of the list. One event can reach several.
+ * They are always reached in list order with no gaps, because a script never skips one, even when
+ * it skips impossible steps. Several can be reached at the same event.
  */
 export function createSlideTracker(slides: readonly Pick<Slide, 'step'>[]) {
   const eventIndexes: number[] = [];
@@ -200,9 +200,9 @@ export function findFirstUserAction({
 }
 
 /**
- * Returns the caption to show while playback is on its way to a slide. Most of that slide's
- * messages have not been sent yet, so the caption highlights only servers and the items that the
- * previous caption also highlighted. That keeps their labels in place.
+ * Returns a slide's caption as it is shown while playback is still advancing to that slide. Most of
+ * the slide's messages have not been sent yet, so it highlights only servers and the items that the
+ * previous slide also highlighted. The labels of those items therefore stay on screen.
  * @param last the previous slide
  */
 function getComingCaption(

@@ -81,8 +81,8 @@ export interface NetworkEvent extends BaseEvent {
 }
 
 /**
- * An event that changes only the summary of the cluster in `after`, such as Min advancing or a
- * leader stepping down.
+ * An event that changes only the summary of the cluster in `after`, for example because slots are
+ * garbage-collected or a leader steps down.
  */
 interface QuietEvent extends BaseEvent {
   readonly kind: 'quiet';
@@ -93,9 +93,15 @@ export interface ClusterStanding {
   readonly servers: readonly ServerStanding[];
   /** The number of slots that at least one server has decided. */
   readonly decidedCount: number;
-  /** The highest Min of any server. */
+  /**
+   * The highest Min of any server. A server's Min is the slot below which it has garbage-collected
+   * its log.
+   */
   readonly min: number;
-  /** The servers that keep Min from advancing because they are, or were, down or cut off. */
+  /**
+   * The servers that hold up garbage collection of the log because they are, or were, down or cut
+   * off.
+   */
   readonly minHeldBy: readonly Address[];
 }
 
@@ -196,9 +202,9 @@ const listMendedLinks = ({ before, after }: EventStep): readonly CutLink[] =>
   before.world.cuts.filter(({ from, to }) => !isLinkCut(after.world.cuts, from, to));
 
 /**
- * Whether a step merely cuts a link again that a partition just before it reconnected, because a
- * partition replaces all earlier cuts. Such a step preserves the user's earlier cut, so it does not
- * count as a new fault, unless it splits one side of the partition.
+ * Whether a step only restores a cut link that the preceding partition had reconnected. A partition
+ * replaces all earlier cuts, so the user's cuts are applied again right after it. Such a step is
+ * not a new fault. The result is false if the cut splits one side of the partition.
  * @param latest the latest slot event before the step
  */
 export function keepsCut(
@@ -325,8 +331,8 @@ function findHoles(
 }
 
 /**
- * Returns the servers that keep Min from advancing because of a fault. A server that has recovered
- * stays in the list until it has caught up and reported its progress.
+ * Returns the servers that hold up garbage collection of the log because of a fault. A server that
+ * has recovered stays in the list until it has caught up and reported its progress.
  */
 function findMinHolders(
   snapshot: Snapshot,

@@ -137,7 +137,7 @@ export const wasMessageTouched = (trace: RunTrace, first: number, last: number):
     (at) => listFaultsBetween(trace, at, at).length === 0,
   );
 
-/** The latest call of Start or Done up to the cursor. */
+/** Returns the latest call of the Paxos library (Start or Done) at or before the cursor. */
 export const findLatestCall = ({
   trace,
   eventIndex,

@@ -32,9 +32,8 @@ export interface ActionStep<Path = readonly SnapshotId[]> extends Step {
 }
 
 /**
- * When the user changes a past event, their later actions are replayed on the new branch, ahead of
- * the cursor. This identifies the last of those replayed actions, and is kept until the cursor
- * reaches it.
+ * Identifies the last of the user's actions that were replayed ahead of the cursor, on the new
+ * branch that a change in the past created. It is kept until the cursor reaches that action.
  */
 export interface KeptAhead {
   readonly eventIndex: number;

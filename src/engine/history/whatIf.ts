@@ -222,9 +222,9 @@ function locateAction(
 }
 
 /**
- * Whether a call belongs to the request that the user changed at the event `fork`, so that it is
- * replayed too. It does if it races with a request in progress, or is the first thing to happen
- * after the fork.
+ * Whether the call at the event `callIndex` counts as part of the request that the user changed at
+ * the event `fork`, so that it is replayed on the new branch. That is the case if the call races
+ * with a request in progress, or is the first thing to happen after the fork.
  */
 function belongsToRequest(branch: Branch, callIndex: number, fork: number): boolean {
   const { world } = branch.snapshotAt(callIndex - 1) as Snapshot;

@@ -32,9 +32,9 @@ export function getFixedRetryMs({ protocol, world }: Snapshot): number | null {
 
 /**
  * Detects dueling proposers: several servers that compete for a slot with no chosen value, all with
- * the same fixed retry timeout. That timeout must be long enough for a lone proposer if no server
- * is slow. Returns null if there is no duel. Only a simulation can show whether a duel lasts
- * forever.
+ * the same fixed retry timeout. It counts as a duel only if that timeout is longer than a normal
+ * round trip, so that a lone proposer would succeed. Returns null if there is no duel. Only a
+ * simulation can show whether a duel lasts forever.
  */
 export function findDuel(snapshot: Snapshot): Duel | null {
   const { world, facts } = snapshot;

@@ -25,8 +25,8 @@ export function getLogMarkers(
 
 /**
  * Returns how far a server has got in the log: the first slot it keeps, the last slot it has heard
- * of, the last slot it has applied, and its Done. For a crashed server, these are read from its
- * disk.
+ * of, the last slot it has applied, and the last slot it allows to be garbage-collected (its Done).
+ * For a crashed server, these are read from its disk.
  */
 export function getLogProgress({ world, protocol }: Snapshot, server: Address): LogProgress {
   const { first } = getProtocolLabels(protocol);
@@ -95,8 +95,9 @@ export const getHighestMin = (snapshot: Snapshot): number =>
   );
 
 /**
- * Whether the user or a script has called Done. It is always false in a run with clients, because
- * there the servers call Done themselves.
+ * Whether the user or a script has called the Paxos library's Done, which allows instances to be
+ * garbage-collected. It is always false in a run with clients, because there the servers call Done
+ * themselves.
  */
 export const hasCalledDone = ({ world, facts }: Snapshot): boolean =>
   world.clerks.length === 0 && facts.done.some((seq) => seq >= 0);

@@ -10,25 +10,27 @@ import { canCall, getCutOffServers } from './obstacles.ts';
 import { getServerContext } from './serverView.ts';
 
 /**
- * The state of garbage collection as one server sees it. In a protocol with a leader, Min means the
- * first slot kept, and Done means the last slot applied.
+ * The state of garbage collection as one server sees it. It uses the MIT lab's terms: Min is the
+ * first slot that a server keeps, and Done is the last slot that a server no longer needs. In a
+ * protocol with a leader, Done is the last slot applied.
  */
 export interface MinStanding {
   /**
-   * The server whose view this is, since each server has its own Min. It is the server that the
-   * caller asked for, or else the best informed running server.
+   * The server whose view this is, since each server garbage-collects on its own. It is the server
+   * that the caller asked for, or else the best informed running server.
    */
   readonly observer: Address;
   readonly isObserverCutOff: boolean;
   readonly min: number;
   /**
-   * The lowest Done that the observing server has heard from any server. It is one below the first
-   * slot if some server has not reported a Done yet.
+   * The lowest Done that the observing server has heard from any server, where Done is the last
+   * slot that a server no longer needs. It is one below the first slot if some server has not
+   * reported a Done yet.
    */
   readonly lowestHeard: number;
   /**
-   * The servers that must report a higher Done before the observing server's Min can advance. It is
-   * empty if all servers have reported the same progress.
+   * The servers that must report more progress before the observing server can garbage-collect
+   * further slots. It is empty if all servers have reported the same progress.
    */
   readonly holders: readonly MinHolder[];
 }
@@ -36,22 +38,23 @@ export interface MinStanding {
 export interface MinHolder {
   readonly server: Address;
   /**
-   * Why this server keeps Min from advancing: it is down or unreachable (`fault`), it is not done
-   * with the slot yet (`behind`), or it is done but that news has not arrived (`unheard`).
+   * Why this server holds up garbage collection: it is down or unreachable (`fault`), it still
+   * needs the oldest slot kept (`behind`), or it no longer needs that slot but the news has not
+   * arrived (`unheard`).
    */
   readonly cause: 'fault' | 'behind' | 'unheard';
   /**
-   * The latest Done of this server that has reached the server that computes Min, or null if none
-   * has.
+   * The last slot that this server no longer needs (its Done), as far as the observing server has
+   * heard. It is null if no such report has arrived.
    */
   readonly heard: number | null;
 }
 
 /**
  * Returns the state of garbage collection as one running server sees it. Returns null if no running
- * server hears of the others' progress, as during an election.
- * @param candidates the preferred observers. The first one that hears of the others' progress is
- *   used; by default it is the best informed server.
+ * server receives reports of the others' progress, as during an election.
+ * @param candidates the preferred observers. The first one that receives such reports is used. If
+ *   none does, the best informed server is used.
  */
 export function findMinStanding(
   snapshot: Snapshot,
@@ -98,7 +101,7 @@ export function findMinStanding(
   };
 }
 
-/** Returns the servers that keep Min from advancing for one of the given causes. */
+/** Returns the servers that hold up garbage collection for one of the given causes. */
 export const listHolders = (
   standing: MinStanding | null,
   ...causes: readonly MinHolder['cause'][]
@@ -106,8 +109,9 @@ export const listHolders = (
   standing?.holders.flatMap(({ server, cause }) => (causes.includes(cause) ? server : [])) ?? [];
 
 /**
- * A Done value that is piggybacked on a message. It is the sender's own Done or, if `isRelayed`,
- * the lowest Done that the sender knows among all servers.
+ * A Done value (the last slot that a server no longer needs) that is piggybacked on a message. It
+ * is the sender's own Done or, if `isRelayed`, the lowest Done that the sender knows among all
+ * servers.
  */
 export interface CarriedDone {
   readonly done: number;
@@ -115,8 +119,8 @@ export interface CarriedDone {
 }
 
 /**
- * Returns the Done value in a message that let its receiver advance to `min`, or null if the
- * message carries none.
+ * Returns the Done value in a message that let its receiver garbage-collect the slots below `min`,
+ * or null if the message carries none. Done is the last slot that a server no longer needs.
  */
 export function findCarriedDone(message: ClusterMessage, min: number): CarriedDone | null {
   const relayed = 'allDone' in message ? message.allDone : undefined;

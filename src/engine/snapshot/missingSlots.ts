@@ -34,9 +34,9 @@ export function listMissingSlots(snapshot: Snapshot, server: Address): readonly 
 }
 
 /**
- * Returns a slot that a server can no longer learn, as happens after it loses its disk. That is the
- * first slot it keeps, if it lacks that decision and all other servers have forgotten the slot.
- * Otherwise returns null.
+ * Returns a slot whose decision a server can no longer learn, as happens after it loses its disk.
+ * That is the first slot in the server's log, if the server lacks its decision and all other
+ * servers have garbage-collected it. Otherwise returns null.
  */
 export function findLostSlot(snapshot: Snapshot, server: Address): number | null {
   const slot = getFirstKept(snapshot, server);

@@ -63,8 +63,9 @@ const LOOK_AHEAD_TIMEOUTS = 5;
  */
 const MAX_EVENTS = 3000;
 /**
- * The lower limit on simulated events that applies while nothing can be chosen, as when there is no
- * majority. Only requests that are already chosen can still be answered then.
+ * The maximum number of events that are simulated to predict whether a request finishes while
+ * nothing can be chosen, as when there is no majority. It is smaller than `MAX_EVENTS`, because
+ * only requests that are already chosen can still be answered then.
  */
 const MAX_EVENTS_WITHOUT_MAJORITY = 400;
 const MAX_SLOTS_BACK = 50;

@@ -136,8 +136,8 @@ function fieldError(pointer: string, key: string, expected: string, found: unkno
 
 /**
  * Splits the `value` of a Jepsen event, which is normally `[key, argument]`. A value without a key
- * refers to a single register, whose key is the empty string. The argument of a compare-and-swap is
- * itself a pair, so `[1, 2]` has no key there.
+ * refers to a single register, whose key is the empty string. For a compare-and-swap, a flat pair
+ * such as `[1, 2]` is read as an argument without a key, because that argument is itself a pair.
  */
 function splitKeyAndArgument(f: JepsenFunction, value: unknown, pointer: string) {
   const pair = Array.isArray(value) && value.length === 2 ? value : null;

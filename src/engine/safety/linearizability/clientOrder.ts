@@ -4,20 +4,19 @@ import type { HistoryOperation } from '#protocols/api/callHistory';
 export const NO_OPERATION = -1;
 
 /**
- * The order of one client's calls in cases where their timestamps are equal. Across clients, a call
- * that begins at the instant of a return is concurrent with it. A single client's calls, however,
- * are sequential, no matter how coarse the clock is. For each operation, these arrays give the
- * operation from which its client had just returned at the instant of the call, or `NO_OPERATION`.
+ * The ordering constraints between calls of the same client that timestamps alone do not show. A
+ * call that begins at the instant at which another returns normally counts as concurrent with it. A
+ * single client's calls, however, are sequential, no matter how coarse the clock is.
  */
 export interface ClientOrder {
   /**
-   * For each operation, the previous operation of the same client if that returned at the instant
-   * of this call, or else `NO_OPERATION`.
+   * For each operation, the index of the same client's previous operation, if that one returned at
+   * the very instant at which this one was called. Otherwise it is `NO_OPERATION`.
    */
   readonly ofClient: Int32Array;
   /**
-   * For each operation, the same client's previous operation on the same key if that returned at
-   * the instant of this call, or else `NO_OPERATION`.
+   * For each operation, the index of the same client's previous operation on the same key, if that
+   * one returned at the very instant at which this one was called. Otherwise it is `NO_OPERATION`.
    */
   readonly onKey: Int32Array;
 }

@@ -74,9 +74,10 @@ function sortByReturn(operations: readonly IndexedOperation[]): readonly Indexed
 }
 
 /**
- * Returns the history as it was known just after these returns. Operations that return later become
- * pending, except for compare-and-swaps that eventually failed, which have no effect. An operation
- * that must follow a pending one has not begun, and is left out.
+ * Returns the history as it was known just after the operations in `returns` had returned.
+ * Operations that return later become pending. Two kinds are left out instead: compare-and-swaps
+ * that eventually failed, which have no effect, and operations that had not begun, such as one that
+ * must follow a pending operation.
  */
 function historyAfterReturns(
   returns: readonly IndexedOperation[],

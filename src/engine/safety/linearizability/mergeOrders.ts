@@ -66,8 +66,9 @@ function groupByTime(orders: readonly (readonly LinearizationPoint[])[]): TimeGr
 }
 
 /**
- * Appends one instant's operations to the order. If they conflict, returns constraints of which one
- * must hold.
+ * Appends the operations that take effect at one instant to the merged order, and returns null. If
+ * their per-key orders conflict, it returns constraints, at least one of which any valid order must
+ * satisfy.
  */
 function append(
   order: LinearizationPoint[],

@@ -9,10 +9,10 @@ import type { IndexedOperation } from './problem.ts';
 const MAX_COMPARED_CHARS = 20_000_000;
 
 /**
- * The pending writes whose effect could have been observed. Any pending write may be omitted from
- * an order, so an unobservable one would only double the search. A put must be a prefix of an
- * observed value, and an append must occur within one. An append that returns the new value counts
- * as an observation.
+ * Returns the pending writes whose effect could have been observed. The others are left out,
+ * because a linearization may omit any pending write, and each would only double the search. A put
+ * is observable if its value is a prefix of an observed value, and an append if its text occurs
+ * within one. The new value that an append returns also counts as observed.
  */
 export function getObservablePending(operations: readonly IndexedOperation[]): IndexedOperation[] {
   const writers = operations.filter(({ operation: it }) => it.return === null && it.op !== 'get');

@@ -45,7 +45,11 @@ export interface SearchProblem {
    * the very instant of its call.
    */
   readonly follows: readonly (readonly number[])[];
-  /** Operations that must precede one with a lower index in these arrays. */
+  /**
+   * The operations that must precede an operation with a lower index in these arrays. After placing
+   * one of them, the search rescans the candidates from the start, because an earlier one may have
+   * been waiting for it.
+   */
   readonly awaitedBefore: ReadonlySet<number>;
 }
 

@@ -17,7 +17,10 @@ import { getSlotFacts, type HistoryVariables, type SlotFacts } from '../recordFa
 import { ACCEPTOR_PROPERTIES } from './acceptors.ts';
 import { slotProperty } from './slotStep.ts';
 
-/** The first chosen or learned value that matches. */
+/**
+ * Returns the first chosen value in the slot that satisfies `matches`, or else the first such value
+ * that a server has learned.
+ */
 function findOutcome(known: SlotFacts, matches: (held: { value: Value }) => boolean) {
   return known.chosen.find(matches) ?? known.learned.find(matches);
 }
@@ -145,7 +148,10 @@ export const oneValuePerBallotProperty = slotProperty(
   },
 );
 
-/** A vote whose ballot already appears earlier in the list. */
+/**
+ * Returns the first vote whose ballot already appears earlier in the list, or null if there is
+ * none.
+ */
 function secondValue(votes: readonly Vote[]): Vote | null {
   for (let i = 1; i < votes.length; i++) {
     const vote = votes[i] as Vote;

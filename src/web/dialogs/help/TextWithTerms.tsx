@@ -10,7 +10,7 @@ interface TextWithTermsProps {
   readonly text: string;
   /**
    * Whether the text describes the current run. This and `values` are passed on to `RichText`,
-   * which uses them to decide which words are shown as coloured value chips.
+   * which uses them to decide which words are proposed values and are shown as coloured labels.
    */
   readonly isAboutRun?: boolean;
   readonly values?: readonly string[];

@@ -6,8 +6,8 @@ import { LibraryDialog } from './LibraryDialog.tsx';
 import { loadSearchCommands } from './useSearchCommands.ts';
 
 /**
- * Shows the Search dialog while it is open. The dialog is part of the first download, so its field
- * takes every key at once. Only the commands and summaries that it searches arrive later.
+ * Shows the *Search* dialog while it is open. The dialog is not loaded lazily, so that no keystroke
+ * is lost when it opens. Only the commands and summaries that it searches are downloaded later.
  */
 export function ScenarioLibrary(): ReactNode {
   const layout = useSessionPart('layout');

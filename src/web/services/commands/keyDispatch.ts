@@ -88,10 +88,10 @@ export function handleGlobalKey(
 }
 
 /**
- * Handles Page Up and Page Down, which a presentation remote sends, wherever the focus is. It
- * applies during a lesson, and in the sandbox without *Details*. Lists and the log would otherwise
- * take these keys, and the slider would even move the opposite way. Returns whether the key was
- * handled.
+ * Handles Page Up and Page Down as playback keys wherever the focus is, because a presentation
+ * remote sends them. Otherwise a focused list or the log would take these keys, and the slider
+ * would even move in the opposite direction. This applies during a lesson, and in the sandbox
+ * without *Details*. Returns whether the key was handled.
  */
 export function handleClickerKey(
   session: Session,

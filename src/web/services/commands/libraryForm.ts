@@ -31,9 +31,9 @@ export interface CallArguments {
   readonly seq: string;
   readonly value: string;
   /**
-   * The instance number that Status and Done are called with. Until the user types a number, it is
-   * that of the latest Start rather than `seq`, because the suggested `seq` is an instance that
-   * nobody has decided yet.
+   * The instance number that the form passes to the Paxos library's Status and Done calls. Until
+   * the user types a number, it is the instance of the latest Start call. The suggested `seq` would
+   * be of no use, because nobody has decided that instance yet.
    */
   readonly askedSeq: string;
 }

@@ -63,9 +63,9 @@ export function findPlaceToContinue(saved = parseProgress()): CoursePlace | null
 }
 
 /**
- * Whether a saved position is in the lesson's last section. A lesson counts as finished before its
- * closing exercise, so a reader there is still working on it. At any earlier position in a finished
- * lesson, they are only rereading it.
+ * Whether a saved position is in the lesson's last section. This tells a reader who is still
+ * working on a lesson from one who is only rereading it, because a lesson already counts as
+ * finished before its closing exercise.
  */
 const isInLastSection = ({ sections }: NumberedLesson, place: CoursePlace | null): boolean =>
   place !== null && place.slide + 1 >= (sections.at(-1)?.slide ?? 0);

@@ -9,9 +9,10 @@ import { savePlaylistToContinue } from './playlistProgress.ts';
 type Milestone = 'started' | 'finished' | 'solved';
 
 /**
- * The kinds of progress entry of which a deck (a lesson or the tour) has at most one each.
- * `at:ID:SLIDE` is the reader's position, counted from 0, or `at:ID:end`. `read:ID:2,6` lists the
- * first slide of each section that has been read, counted from 1.
+ * The kinds of progress entry that are stored at most once for each lesson and for the tour.
+ * `at:ID:SLIDE` is the reader's position, with slides counted from 0, and `at:ID:end` means the
+ * end. `read:ID:2,6` lists the sections that have been read, each by its first slide, counted from
+ * 1.
  */
 type EntryKind = 'at' | 'read';
 

@@ -124,9 +124,9 @@ async function loadDeck(
 }
 
 /**
- * Returns the id of the lesson if a playlist file is the deck of exactly one lesson, and otherwise
- * null. Such a deck is saved as a single entry, whereas other playlists are saved slide by slide.
- * It therefore stays that lesson's deck even if an update renames or rewrites the lesson.
+ * Returns the id of a lesson if the playlist file consists of just that whole lesson, and otherwise
+ * null. Such a file refers to the lesson in a single entry, whereas other playlists are saved slide
+ * by slide. It is therefore still recognized after an update renames or rewrites the lesson.
  */
 export function findDeckId(file: string): string | null {
   const decoded = decodePlaylist(file);

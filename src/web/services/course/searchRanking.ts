@@ -37,8 +37,9 @@ export interface Match<Item> {
 }
 
 /**
- * The score for where a search keyword occurs in an item: the item is the lesson that teaches it,
- * has it in its title, summary or topics, only mentions it, or lacks it.
+ * The scores for how a search keyword occurs in an item. `taught` means that the item is the lesson
+ * that teaches the keyword, and `subject` that the keyword is in its title, summary or topics.
+ * `mentioned` means that it is only in the body text.
  */
 const STRENGTHS = { taught: 3, subject: 2, mentioned: 1, absent: 0 } as const;
 

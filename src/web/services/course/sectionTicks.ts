@@ -6,8 +6,9 @@ import { listSections } from './lessonSections.ts';
 
 export interface TickedSection extends LessonSection {
   /**
-   * The kind of section, which decides how it earns its check mark: a topic by being read, an
-   * exercise by being solved, and the recap by finishing the lesson on it.
+   * The kind of section, which decides when it gets its check mark. A `topic` gets it when it has
+   * been read, an `exercise` when it has been solved, and the `recap` when the reader finishes the
+   * lesson there.
    */
   readonly kind: 'topic' | 'exercise' | 'recap';
   /** The number of the section's last slide, counted from 1 like `slide`. */

@@ -14,13 +14,13 @@ export interface WayBack {
   /** The slide that was presented most recently, or null. */
   readonly slide: Place | null;
   /**
-   * The most recent slide that was part of a lesson or playlist. It can differ from `slide`,
-   * because it may have linked to a separate scenario that was then presented.
+   * The most recently presented slide that was part of a lesson or playlist. It differs from
+   * `slide` if the user followed a link on it to a separate scenario, which was then presented.
    */
   readonly deck: Place | null;
   /**
-   * The puzzle that the user left most recently. It is remembered during a visit to a lesson, and
-   * forgotten when the user leaves anything else.
+   * The puzzle that the user left most recently. It stays remembered when the user goes on to a
+   * presented lesson or playlist and leaves that again. Leaving any other screen clears it.
    */
   readonly puzzle?: Place;
 }

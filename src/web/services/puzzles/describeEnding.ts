@@ -21,8 +21,9 @@ export const SEARCH = { maxDrops: 4, runCount: 2442 };
 export interface Ending {
   readonly text: PhraseOrString;
   /**
-   * The server that is in both majorities: the one that chose the value, and the one that promised
-   * a later ballot. It is null unless that later ballot adopted a value that was already chosen.
+   * A server that belongs both to the majority that chose the value and to the majority that
+   * promised a later ballot. It is null unless that later ballot adopted a value that was already
+   * chosen.
    */
   readonly sharedServer: Address | null;
 }

@@ -22,14 +22,15 @@ export interface OpenPuzzle {
   readonly challenge: Challenge;
   readonly faultCount: number;
   /**
-   * The items of the puzzle's checklist, each with whether it is met. They are evaluated where the
-   * run becomes idle, wherever the cursor is.
+   * The items of the puzzle's checklist, each with whether it is met. They are evaluated at the
+   * point where the run becomes idle, regardless of the cursor's position.
    */
   readonly items: readonly CheckedItem[];
   readonly isSolved: boolean;
   /**
-   * Whether this is a built-in puzzle that is known to have no solution. It is never true for a
-   * user's file, which may have a solution even if it states no par.
+   * Whether this is a built-in puzzle that is known to have no solution. Such a puzzle has no `par`
+   * (the fewest faults that solve it). It is never true for a user's file, which may omit `par` and
+   * still have a solution.
    */
   readonly isImpossible: boolean;
   /**

@@ -120,8 +120,9 @@ export function createPuzzleGame(session: Session, layout: LayoutStore): PuzzleG
 
   /**
    * Evaluates a move by the player, and returns a function that records the try and any solution. A
-   * solution counts only if the player made its first fault. Faults from a link have no known
-   * author, and a change to a solved run only builds on that solution.
+   * solution counts as the player's own only if they began it from a run with no faults. It does
+   * not count if it builds on faults from a link, whose author is unknown, or on a run that was
+   * already solved.
    */
   function judgeOwnMove(before: OpenPuzzle, after: OpenPuzzle): () => void {
     if (before.isSolved) branches.setBegunBy('solution');

@@ -21,8 +21,9 @@ const runsSchema = v.array(
   v.object({ deviations: v.array(v.unknown()), events: count, cursor: count }),
 );
 /**
- * The two formats in which releases up to 1.4.0 stored an undo history. A bare list is from a
- * release that stored the run only before an action in the past, and not before every action.
+ * The two formats in which releases up to 1.4.0 stored an undo history, as a list of earlier
+ * versions of the run. `beforeEachAction` has a version for every action. A bare list has one only
+ * for each action that the user inserted at a past event.
  */
 const storedSchema = v.union([runsSchema, v.object({ beforeEachAction: runsSchema })]);
 
@@ -58,10 +59,11 @@ const readRuns = (stored: v.InferOutput<typeof runsSchema>): readonly BranchBefo
   }));
 
 /**
- * Reconstructs the undo steps that are missing between two entries of an old undo history, which
- * stored only actions in the past. One such action turned `before` into the second run, and
- * replayed some of the later actions. Every action after those was made at the end of the run, so
- * truncating the second run just before it undoes it.
+ * Reconstructs the undo steps that are missing between two consecutive entries of an old undo
+ * history. Such a history has entries only for actions that the user inserted at a past event. The
+ * second entry therefore consists of one such action applied to `before`, the later actions that it
+ * replayed, and any actions that the user then added at the end. Each added action gets an undo
+ * step, which is the second entry cut off just before that action.
  */
 function listSkippedRuns(before: RunPath, { deviations }: RunPath): readonly BranchBefore[] {
   const fork = deviations.findIndex((one, i) => !isJsonEqual(one, before.deviations[i]));

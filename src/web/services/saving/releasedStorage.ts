@@ -72,9 +72,9 @@ function parsePosition(text = ''): RunPosition | null {
 }
 
 /**
- * Converts a run that release 1.4.0 or earlier stored as the text of a link to a saved run in the
- * current format. Several tabs could continue one id in different ways, so a version that differs
- * from the one already stored gets an id of its own.
+ * Converts a run from release 1.4.0 or earlier, which stored it as the text of a link, into a saved
+ * run in the current format. Several tabs could hold different versions of a run under the same id,
+ * so a version that differs from the one already stored gets an id of its own.
  */
 function readRun(run: string, saved: RunStorage, storages?: SafeStorage[]) {
   const decoded = decodeRunLink(run, selectionTargetSchema);

@@ -36,8 +36,9 @@ export type Lifetime = 'device' | 'tab' | 'page';
 export type Conflict = 'changed' | 'deleted';
 
 /**
- * Stores the saved runs, exercise attempts and drafts. The "device" is local storage, which all
- * tabs share, and this tab also keeps its own copies in session storage.
+ * Stores the saved runs, exercise attempts and drafts. They are kept in local storage, which all
+ * tabs share and which the code calls the device. Each tab also keeps its own copies in session
+ * storage.
  */
 export interface RunStorage {
   has(id: string): boolean;

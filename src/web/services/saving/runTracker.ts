@@ -65,8 +65,8 @@ export interface RunTracker {
    */
   findSaved(ids: readonly string[]): readonly TrackedRun[];
   /**
-   * Calls `change`, which opens another run, and makes `run` the bookkeeping of that new run. `run`
-   * may be the one that is already open.
+   * Calls `change`, which opens a run, and makes `run` the `TrackedRun` of the newly opened run.
+   * `run` may be the `TrackedRun` that is already current.
    */
   enter<T>(run: TrackedRun, change: () => T): T;
   /**

@@ -33,8 +33,8 @@ export const viewEntries = {
     ),
   ),
   /**
-   * The chosen view of the run and the round that is expanded in the timeline, written as URL
-   * options such as `picture=ballots`.
+   * The chosen view of the run, and the Paxos round whose messages are expanded in the timeline.
+   * They are written as URL options such as `picture=ballots`.
    */
   drawing: ignorable(v.string()),
   speed: ignorable(v.number()),
@@ -73,7 +73,10 @@ export const summarySchema = v.object({
    * record of its own.
    */
   revision: v.optional(v.nullable(v.string())),
-  /** If the run is an attempt at an exercise, this identifies the exercise by its `digestRun`. */
+  /**
+   * If the run is an attempt at an exercise, this is the hash that identifies the exercise's
+   * scenario (see `digestRun`).
+   */
   exercise: v.optional(v.string()),
   /** Whether this attempt at an exercise reaches the exercise's goal. */
   isSolved: ignorable(v.boolean()),
@@ -121,8 +124,9 @@ export const contentSchema = v.object({
    */
   isUnsaved: v.optional(v.boolean()),
   /**
-   * The unfinished slides and questions of a lesson draft that has no `run`, which its file cannot
-   * hold. See `restoreUnfinishedStops`.
+   * The unfinished slides and questions of a lesson draft that an earlier release stored without a
+   * `run`. They are kept here because the draft's file cannot hold them. See
+   * `restoreUnfinishedStops`.
    */
   unfinished: v.optional(v.array(stopSchema)),
 });

@@ -34,8 +34,9 @@ const entriesSchema = v.array(
     by: v.nullable(v.string()),
     begunBy: begunBySchema,
     /**
-     * The index of the stored branch whose first `shared` actions this branch begins with. If it is
-     * missing, they come from the run's current branch, which is stored as a link.
+     * The index of the stored branch from which this branch takes its first actions. `shared` is
+     * the number of those actions. If the index is missing, they are taken from the run's current
+     * branch, which is stored as a link.
      */
     base: v.optional(count),
     shared: count,

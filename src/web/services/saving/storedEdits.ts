@@ -64,8 +64,8 @@ export type StoredEdits = v.InferOutput<typeof storedEditsSchema>;
 /**
  * Serializes the user's lesson edits and their undo steps for storage. Returns undefined if the
  * user has written nothing for this run.
- * @param maxSteps the maximum number of undo steps for edits to store. Edits from before this many
- *   actions are also left out.
+ * @param maxSteps the maximum number of undo steps for edits to store. An edit's undo step is also
+ *   left out if more than this many actions on the run came after it.
  */
 export function encodeEdits(session: Session, maxSteps = Infinity): StoredEdits | undefined {
   const lesson = session.draft.getState();

@@ -27,9 +27,10 @@ export const isBarePresentationUrl = (link: UrlOptions): boolean =>
   link.view === 'stage' && isBareUrl({ ...link, view: null });
 
 /**
- * Returns the screen to show at startup. A screen that the URL names comes first, and then the
- * screen that a returning visitor last saw. A first visit opens Home. Otherwise *Details* is opened
- * only if the URL has options.
+ * Returns the screen to show at startup. That is the screen that the URL names, or else the one
+ * that a returning visitor last saw. Failing those, a link to a draft opens the editor and a first
+ * visit opens Home. Anything else opens the sandbox, with *Details* if the URL has options and does
+ * not name a puzzle.
  */
 export function getInitialView(visit: VisitInfo): PageView {
   const { link, hasSavedSession, lastView } = visit;
