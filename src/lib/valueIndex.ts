@@ -1,6 +1,6 @@
 import { changedKeys, emptyIntMap, getAt, type IntMap } from './intMap.ts';
 
-/** Finds the highest key that holds a value, or -1. */
+/** Returns the highest key under which the map holds `value`, or -1 if there is none. */
 export type ValueIndex<T> = (map: IntMap<T>, value: T) => number;
 
 /**

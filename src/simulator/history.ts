@@ -14,8 +14,8 @@ export interface HistoryStep<State, Record, Finding = unknown> {
 export interface HistoryStepper<State, Event, Record, Finding = unknown> {
   /**
    * Applies an event to a state.
-   * @param getKnownState the findings that were saved for this step. They are passed when the step
-   *   is replayed, so that they need not be recomputed.
+   * @param getKnownState the expensive results (`findings`) that were saved when this step first
+   *   ran. They are passed when the step is replayed, so that they need not be recomputed.
    */
   step(
     state: State,
@@ -26,9 +26,9 @@ export interface HistoryStepper<State, Event, Record, Finding = unknown> {
 }
 
 /**
- * An append-only tree of snapshots. A snapshot is stored as its parent plus an event; states and
- * records are rebuilt by replaying from the nearest keyframe. Repeating an earlier event follows
- * the existing branch.
+ * An append-only tree of snapshots, the points that a run has reached. A snapshot is stored as its
+ * parent plus an event. Its state and its step's record are rebuilt by replaying events from the
+ * nearest state that is kept in memory. Repeating an earlier event follows the existing branch.
  */
 export interface History<State, Event, Record> {
   /** Number of snapshots, including the root. */

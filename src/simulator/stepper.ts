@@ -29,7 +29,7 @@ export interface RoleStepper<C, M, E extends EventObject> {
 type Transition = ReturnType<AnyStateMachine['getTransitionData']>[number];
 type Assignment = (args: { context: unknown; event: EventObject }) => object;
 
-/** A transition that a role's machine took. */
+/** A transition that a role's state machine took. */
 export interface ObservedTransition {
   readonly machineId: string;
   readonly transition: Transition;
@@ -42,8 +42,9 @@ export interface ObservedTransition {
 let observed: ObservedTransition[] | null = null;
 
 /**
- * Runs a synchronous function and also returns the transitions that all roles took in it, in order.
- * Steps are pure, so a view can repeat one to see them, and runs need not record them.
+ * Runs a synchronous function, and returns its result with the transitions that all roles took in
+ * it, in order. Runs need not record transitions, because steps are pure and a view can repeat a
+ * step to observe them.
  */
 export function observeTransitions<T>(run: () => T): {
   readonly result: T;
@@ -75,10 +76,11 @@ export function createInitialState<C>(machine: RoleMachine, context: C): RoleSta
 }
 
 /**
- * Creates the stepper for a machine from `setupRole`, whose states are flat and whose transitions
- * have at most one named assignment. XState selects the transition and evaluates the guards. Its
- * `transition()` would create an actor per call, so the assignment is applied here. A test checks
- * that the result matches `transition()` and a live actor.
+ * Creates a pure step function for a state machine from `setupRole`. The machine's states must be
+ * flat, and each transition may have at most one action, a named `assign`. XState selects the
+ * transition and evaluates the guards. The action is applied here, because XState's `transition()`
+ * would create an actor on every call. A test checks that the result matches `transition()` and a
+ * live actor.
  */
 export function createRoleStepper<C, M, E extends EventObject>(
   machine: AnyStateMachine,
@@ -87,8 +89,8 @@ export function createRoleStepper<C, M, E extends EventObject>(
   const snapshots = new Map<string, AnyMachineSnapshot>();
 
   /**
-   * Reuses one snapshot per state value, because resolving or copying a snapshot costs more than
-   * the step.
+   * Returns an XState snapshot for a role's state. One snapshot is reused for each state value,
+   * because resolving or copying a snapshot costs more than the step itself.
    */
   function snapshotOf(state: RoleState<C>): AnyMachineSnapshot {
     let snapshot = snapshots.get(state.value);

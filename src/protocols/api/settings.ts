@@ -10,7 +10,10 @@ type Intersection<U> = (U extends unknown ? (member: U) => void : never) extends
   ? I
   : never;
 
-/** The options that protocols define for themselves. A cluster has those of all protocols. */
+/**
+ * The options that protocols define for themselves. A cluster's settings include the options of
+ * every protocol, whichever one it runs.
+ */
 export type ProtocolOptions = Intersection<ProtocolTypes[ProtocolName]['options']>;
 
 export interface NetworkSettings {
@@ -38,6 +41,6 @@ export interface ClusterSettings extends ProtocolOptions {
    * Whether a server's messages to itself are function calls or go over the network (protocols with a leader).
    */
   readonly toSelf: 'call' | 'message';
-  /** Version of the correct protocol; 1 is the behaviour of the first release. */
+  /** The version of the protocol's bug-free behaviour. Edition 1 is that of the first release. */
   readonly edition: Edition;
 }

@@ -12,7 +12,8 @@ import { explainRule } from './ruleFacts.ts';
 type Effects = Effect<BasicMessage>[];
 
 /**
- * Records the Done values in a message, and then garbage-collects the instances below the new Min.
+ * Records the Done values in a message, which say up to which instance servers have applied the
+ * log. It then garbage-collects the instances that all servers have applied.
  */
 export function receiveDone(
   rules: PeerRules,
@@ -46,16 +47,18 @@ function withDone(
 }
 
 /**
- * Raises the known Done of every other server to `seq`, which the sender knows all servers to have
- * reached. This server's own Done is never raised, because after losing its disk, its application
- * may need every instance again.
+ * Raises the recorded Done value (highest applied instance) of every other server to `seq`, which a
+ * message's sender knows all servers to have reached. This server's own value is never raised,
+ * because after losing its disk, its application may need every instance again.
  */
 function withAllDone({ self, servers }: Peer, done: DoneValues, seq: number): DoneValues {
   const isHigher = (known: number, i: number) => known < seq && servers[i] !== self;
   return done.some(isHigher) ? done.map((known, i) => (isHigher(known, i) ? seq : known)) : done;
 }
 
-/** Drops all instances below Min and cancels their proposers' timers. */
+/**
+ * Drops all instances below the garbage-collection point (Min) and cancels their proposers' timers.
+ */
 function forget(rules: PeerRules, before: Peer, peer: Peer, effects: Effects): Peer {
   const from = rules.firstRetainedInstance(peer);
   const fromBefore = rules.firstRetainedInstance(before);

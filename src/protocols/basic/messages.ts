@@ -33,14 +33,15 @@ export type BasicRoleMessage =
   | { readonly kind: 'ack'; readonly ballot: Ballot; readonly attempt: number };
 
 /**
- * Added to every message by the router: the instance and the sender's highest Done (MIT lab, 1.3).
+ * The fields that the router adds to every message: the instance, and the highest instance that the
+ * sender has marked as applied by calling Done (MIT lab, 1.3).
  */
 export interface BasicMessageHeader {
   readonly seq: number;
   readonly done: number;
   /**
-   * The instance up to which the sender knows all servers to be done. It is absent if servers
-   * report only their own Done.
+   * The instance up to which the sender knows that all servers have applied the log. It is absent
+   * if servers report only their own progress.
    */
   readonly allDone?: number;
 }

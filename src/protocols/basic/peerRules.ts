@@ -12,28 +12,39 @@ export type AcceptorReply = Extract<BasicRoleMessage, { kind: 'promise' | 'accep
  * collection. Bugs override them.
  */
 export interface PeerRules {
-  /** The Done assumed for a server that has not been heard from. */
+  /**
+   * Returns the Done value (highest applied instance) to assume for a server that has not been
+   * heard from.
+   */
   initialDone(): number;
-  /** Whether a received Done replaces the known one. */
+  /**
+   * Whether a server's newly received Done value (highest applied instance) replaces the known one.
+   */
   replacesDone(known: number, heard: number): boolean;
-  /** Computes Min from all servers' Done values. */
+  /**
+   * Computes the garbage-collection point (Min) from the highest instance that each server has
+   * applied.
+   */
   minOf(done: readonly number[]): number;
   firstRetainedInstance(peer: Peer): number;
   maxAfterForgetting(peer: Peer): number;
-  /** Max after receiving a message about this instance. */
+  /**
+   * Returns the peer's new Max (the highest instance that it has heard of) after a message about
+   * instance `seq`.
+   */
   maxAfterHearing(peer: Peer, seq: number): number;
   learnerAfterPrepare(learner: LearnerState): LearnerState;
   /**
-   * Returns the peer after a step in instance `seq` has affected its other instances. Only a bug
-   * changes them.
+   * Applies the side effects that a step in instance `seq` has on the peer's other instances. There
+   * are none unless a bug is enabled.
    */
   updateOtherInstances(peer: Peer, seq: number): Peer;
   /** Whether messages about this instance are rejected. */
   rejectsInstance(peer: Peer, seq: number): boolean;
   doneToSend(peer: Peer, roleMessage: BasicRoleMessage): number;
   /**
-   * The instance up to which all servers are known to be done, to piggyback on messages; null to
-   * omit it.
+   * Returns the instance up to which all servers are known to have applied the log, to be
+   * piggybacked on messages. Returns null if it is not to be sent.
    */
   doneOfAll(peer: Peer): number | null;
   /** Whether Start may begin a round in this instance. */
@@ -52,26 +63,29 @@ export const PEER_RULES: PeerRules = {
   initialDone: () => -1,
 
   /**
-   * A received Done replaces the known one only if it is higher, because Done values only grow and
-   * an old message may arrive late.
+   * A server's newly received Done value (highest applied instance) replaces the known one only if
+   * it is higher, because these values only grow and an old message may arrive late.
    */
   replacesDone: (known, heard) => heard > known,
 
-  /** Min is one more than the lowest Done of all servers, including crashed and silent ones. */
+  /**
+   * The garbage-collection point (Min) is the first instance that some server is not known to have
+   * applied. Crashed and silent servers count too.
+   */
   minOf: (done) => 1 + Math.min(...done),
 
   /**
-   * Instances are kept from Min on, because other servers may still need instances that only this
-   * server is done with.
+   * Keeps the instances from the garbage-collection point (Min) on, even those that this server has
+   * applied, because other servers may still need them.
    */
   firstRetainedInstance: ({ min }) => min,
 
-  /** Garbage collection does not lower Max. */
+  /** Garbage collection does not lower Max, the highest instance that the peer has heard of. */
   maxAfterForgetting: ({ max }) => max,
 
   /**
-   * Max rises to any instance that a message mentions, because some server has started that
-   * instance.
+   * Max, the highest known instance, rises to any instance that a message mentions, because some
+   * server has started that instance.
    */
   maxAfterHearing: ({ max }, seq) => Math.max(max, seq),
 
@@ -88,12 +102,16 @@ export const PEER_RULES: PeerRules = {
 
   rejectsInstance: ({ min }, seq) => seq < min,
 
-  /** Every message carries Done, so Min advances wherever there is traffic. */
+  /**
+   * Every message carries the highest instance that its sender has applied, so garbage collection
+   * advances wherever there is traffic.
+   */
   doneToSend: (peer) => getOwnDone(peer),
 
   /**
-   * By default the lowest Done of all servers is not sent. As in the MIT lab, each server reports
-   * only its own Done, so a server that hears from only one other server never garbage-collects.
+   * By default, messages do not say how far all servers have applied the log. As in the MIT lab,
+   * each server reports only its own progress, so a server that hears from only one other server
+   * never garbage-collects.
    */
   doneOfAll: () => null,
 

@@ -13,7 +13,10 @@ type NewRound = Proposal & { rounds: number; seen: Ballot | null; previous: Ball
 type Phase2 = Received & Tally & { value: Value; own: Value | null; highest: Vote | null };
 type Heard = { from: Address; seq: number; min: number };
 
-/** The facts that each rule reports. The router adds the instance, `seq`, to those of the roles. */
+/**
+ * The facts that each rule reports. The router adds the instance number, `seq`, to the facts of a
+ * role's rules.
+ */
 export type BasicRuleFacts = {
   'acceptor.promise': Received & Registers;
   'acceptor.accept': Received & Registers & { value: Value };
@@ -42,8 +45,8 @@ export type BasicRuleFacts = {
   'library.hearDone': Heard;
   'library.hearAllDone': Heard;
   /**
-   * The peer garbage-collects. `before` and `min` are the first instance that it kept before and
-   * that it keeps now. `isEarly` means that a bug has put that instance above Min.
+   * The peer garbage-collects, which raises its lowest kept instance from `before` to `min`.
+   * `isEarly` means that a bug made it drop instances at or above its own garbage-collection point.
    */
   'library.forget': { before: number; min: number; isEarly?: boolean };
 };

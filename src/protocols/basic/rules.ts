@@ -18,8 +18,9 @@ export const BASIC_RULES: BasicRules = {
 };
 
 /**
- * Propagates the minimum Done, so that a server that hears from only one other server can still
- * garbage-collect. This is safe because Done values only grow.
+ * Makes messages say how far all servers have applied the log, so that a server that hears from
+ * only one other server can still garbage-collect. This is safe because a server's reported
+ * progress only grows.
  */
 const PROPAGATE_ALL_DONE: Partial<PeerRules> = { doneOfAll: ({ done }) => Math.min(...done) };
 

@@ -1,7 +1,7 @@
 import type { Edition } from '../shared/edition.ts';
 
 export interface BasicSettings {
-  /** Version of the correct protocol; 1 is the behaviour of the first release. */
+  /** The version of the protocol's bug-free behaviour. Edition 1 is that of the first release. */
   readonly edition: Edition;
   /**
    * A decision is sent `once`, as in the lecture's pseudocode, or resent `until-answered`, as in
@@ -9,8 +9,8 @@ export interface BasicSettings {
    */
   readonly announce: 'once' | 'until-answered';
   /**
-   * Messages carry the sender's `own` Done, as the lab requires, or also the minimum over `all`
-   * servers.
+   * Which Done values (highest applied instances) a message carries: only the sender's `own`, as
+   * the MIT lab requires, or also the minimum over `all` servers.
    */
   readonly tellDone: 'own' | 'all';
 }

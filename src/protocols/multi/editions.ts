@@ -22,9 +22,9 @@ export function getLeaderOverrides(edition: Edition): Partial<LeaderRules> {
 }
 
 /**
- * Returns the leader rules that an earlier edition (version of the protocol) also overrides while a
- * bug is enabled. In edition 1, the leader then announces every executed slot, even one in which it
- * proposed another value.
+ * Returns further overrides of the leader's rules for an earlier edition (version of the protocol),
+ * which apply only while a bug is enabled. In edition 1, the leader then announces every executed
+ * slot as decided, even one in which it proposed another value.
  */
 export function getLeaderOverridesWithBugs(edition: Edition): Partial<LeaderRules> {
   return edition < 2 ? { decidedUpTo: (_leader, { executed }) => executed } : {};

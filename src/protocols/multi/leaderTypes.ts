@@ -49,8 +49,8 @@ export interface LeaderContext {
   /** The highest ballot seen. Its owner is the presumed leader. */
   readonly seen: Ballot | null;
   /**
-   * Whether the presumed leader was heard from since the last check, and the number of consecutive
-   * misses.
+   * Whether the presumed leader was heard from since the last heartbeat check. `misses` counts the
+   * consecutive checks at which it was not.
    */
   readonly heard: boolean;
   readonly misses: number;
@@ -66,7 +66,10 @@ export interface LeaderContext {
   readonly beat: number;
   /** The last executed slot each server has reported, in `servers` order; 0 if none. */
   readonly executedBy: readonly number[];
-  /** The latest pre-vote, under the pre-vote policy. */
+  /**
+   * The server's latest pre-vote, in which it asks the others whether they still hear a leader. It
+   * is set only under the `pre-vote` policy.
+   */
   readonly inquiry?: PreVoteRound;
   /**
    * The other servers that have answered this leader since it last counted a majority. It is set
@@ -80,7 +83,7 @@ export interface PreVoteRound {
   readonly ballot: Ballot;
   /** Sequence number, used to discard replies to earlier pre-votes. */
   readonly nth: number;
-  /** The servers that hear no leader, including this one. */
+  /** The servers that no longer hear from a leader, including this server. */
   readonly unled: readonly Address[];
 }
 

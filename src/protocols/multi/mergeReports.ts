@@ -45,8 +45,9 @@ export const MERGE_RULES: MergeRules = {
 };
 
 /**
- * Classifies each slot not executed locally as chosen, accepted (with the highest ballot) or empty,
- * from a majority's promises (PMMC 2.4, pmax).
+ * Merges a majority's promises to find what a new leader must do in each slot that it has not
+ * executed (PMMC 2.4, pmax). The leader learns a reported decision, or else proposes the value of
+ * the highest vote, or else fills the gap with a no-op.
  */
 export function mergeReports(
   reports: readonly PromiseReport[],

@@ -9,7 +9,8 @@ import { INITIAL_LEARNER, type LearnerState } from './learner.ts';
 import type { MultiSettings } from './settings.ts';
 
 /**
- * A server has one machine per role, covering all slots. No role reads another's context directly.
+ * A Multi-Paxos server. It has one state machine per role, each covering all slots. No role reads
+ * another's context directly.
  */
 export interface MultiServer {
   readonly protocol: 'multi';

@@ -21,9 +21,10 @@ export function getGcBound(progress: readonly number[], acceptors: number): numb
 }
 
 /**
- * Returns the slot up to which garbage collection is safe, like `getGcBound`, but with f taken from
- * each slot's own configuration. The configurations are those that a replica at `slotOut` knows, so
- * the result stays below that slot.
+ * Returns the slot up to which garbage collection is safe. It is like `getGcBound`, but each slot's
+ * own configuration determines how many replicas must have performed the slot. `configurations` are
+ * those known to a replica whose next slot to perform is `slotOut`, so the result stays below that
+ * slot.
  */
 export function getGcBoundAcrossConfigurations(
   progress: readonly number[],

@@ -17,8 +17,8 @@ export function createLeaseTerm(since: number): LeaseTerm {
 export const getTerm = ({ term }: LeaseHolderContext): LeaseTerm => term ?? createLeaseTerm(1);
 
 /**
- * Whether a lease requested in round `asked` has ended. Rounds are at least a quarter of a lease
- * apart, so they can serve as the clock.
+ * Whether a lease has ended, given the round of lease requests in which it was `asked` for. These
+ * rounds are at least a quarter of a lease apart, so they can serve as the clock.
  */
 export function hasExpired({ round }: LeaseHolderContext, asked: number): boolean {
   return round - asked >= ROUNDS_PER_LEASE;
@@ -41,7 +41,10 @@ export function getValidGrants(
     .filter((grant, i, all) => all.findIndex((other) => other.from === grant.from) === i);
 }
 
-/** The latest round such that a majority has granted it or a later one; 0 for none. */
+/**
+ * Returns the latest round of lease requests for which a majority of acceptors has granted that
+ * round or a later one, or 0 if there is none.
+ */
 export function roundGranted(
   { acceptors }: LeaseHolderContext,
   grants: readonly ReceivedGrant[],

@@ -29,7 +29,7 @@ export interface LeaseHolderContext {
   readonly every: number;
   /** The number of the replica's current round of lease requests. */
   readonly round: number;
-  /** The latest round that a majority granted; 0 for none. */
+  /** The latest round of lease requests that a majority granted; 0 for none. */
   readonly granted: number;
   /** Each acceptor's latest grant. */
   readonly grants: readonly ReceivedGrant[];

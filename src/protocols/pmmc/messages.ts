@@ -7,9 +7,9 @@ import type { Vote } from '../shared/vote.ts';
 import type { PmmcConfiguration } from './configuration.ts';
 
 /**
- * The address of the replica that proposed a command without a client id (from edition 3 of the
- * protocol on). A replica proposes one command per slot, so this distinguishes commands with equal
- * text.
+ * Adds `origin`, the address of the replica that proposed a command. It is set only for commands
+ * without a client id, from edition 3 of the protocol on. A replica proposes one command per slot,
+ * so the origin distinguishes commands with equal text.
  */
 export type WithOrigin = { readonly origin?: Address };
 

@@ -2,7 +2,10 @@ import type { Address } from '#simulator/address';
 import { majoritySize } from '../shared/quorum.ts';
 import type { PmmcConfiguration } from './configuration.ts';
 
-/** The paper's test: fewer than half of the acceptors remain in `waitfor`. */
+/**
+ * Whether a majority of the acceptors has replied. As in the PMMC paper, that is so when fewer than
+ * half of them remain in `waitfor`.
+ */
 export function hasMajorityReplied(
   { acceptors }: PmmcConfiguration,
   waitfor: readonly Address[],

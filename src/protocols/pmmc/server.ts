@@ -25,7 +25,8 @@ import type { ScoutState } from './scout.ts';
 import { getPmmcTimeouts, type PmmcSettings, type PmmcTimeouts } from './settings.ts';
 
 /**
- * A server and its roles. Each role is a separate machine that cannot read the others' contexts.
+ * A server and its roles. Each role is a separate state machine that cannot read the others'
+ * contexts.
  */
 export interface PmmcServer {
   readonly protocol: 'pmmc';
@@ -58,7 +59,7 @@ export interface PmmcServer {
   readonly reports: number;
 }
 
-/** The decisions that belong to no single role. */
+/** The rules of a PMMC server that belong to no single role. */
 export interface ServerRules {
   create(config: ActorConfig, settings: PmmcSettings): PmmcServer;
   /** Whether replicas report their progress even without garbage collection. */

@@ -7,8 +7,8 @@ import type { RolePseudocode } from '../shared/pseudocode.ts';
 import { getProtocol } from './protocols.ts';
 
 /**
- * The pseudocode of each protocol's roles. It is registered separately from the inspectors, so that
- * a lesson does not have to download those.
+ * The pseudocode of each protocol's roles. It is registered separately from the protocols' code for
+ * the Inspector panel, so that a lesson does not have to download that code.
  */
 const PSEUDOCODE: Readonly<Record<ProtocolName, readonly RolePseudocode[]>> = {
   basic: BASIC_PSEUDOCODE,

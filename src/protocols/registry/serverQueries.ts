@@ -43,7 +43,10 @@ export function getDslabsSlotStatus(state: ServerState, slot: number): DslabsSlo
   return getSlotState(state, slot)?.vote ? 'accepted' : 'empty';
 }
 
-/** The lowest slot not garbage-collected: Min, or DSLabs' firstNonCleared. */
+/**
+ * Returns the lowest slot that is not garbage-collected. The MIT lab calls it Min, and DSLabs calls
+ * it firstNonCleared.
+ */
 export const getFirstRetainedSlot = (serverData: ServerData): number =>
   getProtocolOf(serverData).getFirstRetainedSlot(serverData);
 
@@ -60,7 +63,10 @@ export const getProposalWindow = (
 ): readonly [first: number, last: number] | null =>
   getProtocolOf(serverData).getProposalWindow?.(serverData) ?? null;
 
-/** The highest slot heard of: Max, or DSLabs' lastNonEmpty. */
+/**
+ * Returns the highest slot that the server has heard of. The MIT lab calls it Max, and DSLabs calls
+ * it lastNonEmpty.
+ */
 export const getLastKnownSlot = (serverData: ServerData): number =>
   getProtocolOf(serverData).getLastKnownSlot(serverData);
 

@@ -6,7 +6,8 @@ import type { RoleStatecharts } from '../shared/roleStatecharts.ts';
 
 /**
  * The state machines of each protocol's roles, for display. They are registered separately from the
- * inspectors, so that the home page and the slides do not have to download those.
+ * protocols' code for the Inspector panel, so that the home page and the slides do not have to
+ * download that code.
  */
 const STATECHARTS: Readonly<Record<ProtocolName, RoleStatecharts>> = { basic, multi, pmmc };
 

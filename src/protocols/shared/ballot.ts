@@ -23,7 +23,10 @@ export function maxBallot<B extends Ballot | null>(a: B, b: B): B {
   return compareBallots(a, b) >= 0 ? a : b;
 }
 
-/** The smallest ballot of `server` above every ballot seen: S1 after 1.S3 takes 2.S1, S5 after 1.S4 takes 1.S5. */
+/**
+ * Returns the smallest ballot of `server` above `highestSeen`. For example, S1 takes 2.S1 after
+ * seeing 1.S3, and S5 takes 1.S5 after seeing 1.S4.
+ */
 export function nextBallot(server: Address, highestSeen: Ballot | null): Ballot {
   if (highestSeen === null) return { round: 1, server };
   const round = server > highestSeen.server ? highestSeen.round : highestSeen.round + 1;

@@ -57,7 +57,7 @@ export interface ChartPlaces {
 }
 
 export interface ChartPlan {
-  /** The file that defines the machine. */
+  /** The file that defines the role's state machine. */
   readonly source: string;
   /**
    * The labels of the transitions. Each is keyed by the name of its transition's guard, or else of
@@ -68,8 +68,8 @@ export interface ChartPlan {
   readonly loops?: Readonly<Record<string, readonly string[]>>;
   readonly down: ChartPlaces;
   /**
-   * The layout in which the chart runs from left to right. A small machine may omit it, and is then
-   * always drawn downwards.
+   * The layout in which the chart runs from left to right. The plan for a small state machine may
+   * omit it, and the chart is then always drawn downwards.
    */
   readonly across?: ChartPlaces;
 }

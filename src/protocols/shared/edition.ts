@@ -1,6 +1,7 @@
 /**
- * A version of the correct protocols. Stored runs are replayed, so a change in behaviour needs a new edition. Each edition
- * includes the corrections of the earlier ones.
+ * A version of the protocols' bug-free behaviour. Stored runs must replay exactly as they were
+ * recorded, so a change in behaviour needs a new edition. Each edition includes the corrections of
+ * the earlier ones.
  */
 export type Edition = 1 | 2 | 3;
 

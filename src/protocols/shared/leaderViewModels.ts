@@ -83,7 +83,10 @@ export interface ProposalView {
   readonly reported: Ballot | null;
   /** The servers that voted for it in the current ballot, in order of reply. */
   readonly votes: readonly Address[];
-  /** Counted voters that never accepted it, which only a bug can cause. */
+  /**
+   * The servers that the leader counted as voters although they never accepted this proposal. Only
+   * a bug can cause this.
+   */
   readonly invalidVotes: readonly Address[];
   readonly majority: number;
 }

@@ -12,7 +12,10 @@ interface SlotTerms {
   readonly forgotten: string;
 }
 
-/** The terms used for a protocol's log, with one for every cell state. */
+/**
+ * All the terms with which the UI describes a protocol's log, including one for each state that a
+ * cell of the log can be in.
+ */
 export interface ProtocolLabels extends Vocabulary, SlotTerms {
   /** The word for a log index, capitalized: "Instance" or "Slot". */
   readonly Position: string;

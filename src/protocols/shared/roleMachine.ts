@@ -6,7 +6,7 @@ import type { PreemptionPolicy } from './preemption.ts';
 // XState types every named guard and action with all events of its machine, so each would have to cast
 // its event. Here each declares the event it handles, and a transition may name it only for that event.
 
-/** The settings that a machine's transitions depend on. */
+/** The settings that determine which transitions a role's state machine has. */
 export interface MachineSettings {
   readonly edition?: Edition;
   readonly preemption?: PreemptionPolicy;

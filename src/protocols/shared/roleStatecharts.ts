@@ -20,9 +20,9 @@ export interface RoleStatecharts<S = unknown> {
    */
   readonly durableRoles: readonly string[];
   /**
-   * Returns the current state and the latest transitions of a server's machine for this role and
-   * slot.
-   * @param taken the transitions that the server's machines for this role have just taken
+   * Returns the current state and the latest transitions of a server's state machine for this role
+   * and slot.
+   * @param taken the transitions that the server's state machines for this role have just taken
    */
   getRoleStatus(
     role: string,
@@ -48,7 +48,10 @@ export interface RoleSummary {
    * which are drawn above that sequence.
    */
   readonly usualPath?: readonly string[];
-  /** What the server does, by the name of the action. An acceptor's verb is followed by the ballot. */
+  /**
+   * The verb that says what the server does, keyed by the name of the state machine's action. An
+   * acceptor's verb is shown with the ballot after it.
+   */
   readonly verbs?: Readonly<Record<string, string>>;
   /** What is true of a server in each state, if the states' names do not say that. */
   readonly meanings?: Readonly<Record<string, string>>;
@@ -65,9 +68,14 @@ export interface RoleSummary {
  * as PMMC's commanders, shows only one.
  */
 export interface RoleStatus {
-  /** The machine's current state, or null if the server has no such machine. */
+  /**
+   * The state machine's current state, or null if the server has no state machine for this role.
+   */
   readonly state: string | null;
-  /** A note that says which of several machines is shown, or why there is none. */
+  /**
+   * A short text that says which of the role's several state machines is shown, or why there is
+   * none.
+   */
   readonly note?: string;
   readonly taken: readonly ObservedTransition[];
 }

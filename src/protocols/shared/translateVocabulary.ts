@@ -4,9 +4,9 @@ const PAPERS = VOCABULARIES.papers;
 const DSLABS = VOCABULARIES.dslabs;
 
 /**
- * Built-in texts use the papers' terms. This maps every form they occur in to its DSLabs
- * equivalent; the longest match wins. "Choose" is also an everyday word, so it is translated only
- * in phrases about a majority.
+ * The DSLabs equivalent of each of the papers' terms, in every form in which built-in texts use it.
+ * The longest match wins. "Choose" is also an everyday word, so it is translated only in phrases
+ * about a majority.
  */
 const DSLABS_TERMS: Readonly<Record<string, string>> = {
   [PAPERS.chosen]: DSLABS.chosen,

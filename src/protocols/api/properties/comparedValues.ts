@@ -16,7 +16,7 @@ type CallId = Pick<ClerkSession, 'clerk' | 'id'>;
 
 /**
  * The values that a failed safety check can show as evidence. Each name has one meaning, whichever
- * property uses it. "The server" in the comments below is the one that took the violating step.
+ * property uses it. In the fields' comments, "the server" is the one that took the violating step.
  */
 export interface ComparableValues {
   // ---- quorums and proposals ----
@@ -47,8 +47,8 @@ export interface ComparableValues {
   readonly sent: ClusterMessage['kind'];
   readonly sentTwice: { readonly kind: ClusterMessage['kind']; readonly to: Address };
   /**
-   * The kind of request that the server sent again, although its round had already reached that
-   * phase.
+   * The kind of request that the server sent again, although its proposer had already begun that
+   * phase in the same ballot.
    */
   readonly sentAgain: ClusterMessage['kind'];
   /** The owner of the ballot that the server used. */
@@ -70,9 +70,12 @@ export interface ComparableValues {
   readonly min: number;
   readonly max: number;
   readonly ownDone: number;
-  /** The real Done of each server. */
+  /** The highest slot that each server has really marked as applied by calling Done. */
   readonly done: Progress;
-  /** The server's own record of each server's Done. */
+  /**
+   * The highest slot that each server has marked as applied by calling Done, as far as this server
+   * knows.
+   */
   readonly knownDone: Progress;
   /** The last slot that each server has ever applied. */
   readonly appliedBy: Progress;
@@ -132,7 +135,8 @@ export interface ComparableValues {
   /** The result that a client received. */
   readonly returned: ClerkSession;
   /**
-   * The value that the key has after a valid order of the calls that precede the offending call.
+   * The value that the key has if the calls before the one that violates linearizability are
+   * applied in a valid order.
    */
   readonly validValue: string | null;
 }

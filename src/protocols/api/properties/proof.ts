@@ -58,7 +58,7 @@ export interface MessagePattern {
   readonly to: Address;
 }
 
-/** The part of a proof that a property supplies. */
+/** The part of a violation's evidence that the violated property supplies itself. */
 export type PartialProof = Partial<Omit<ViolationProof, 'nodes' | 'messages'>> & {
   /**
    * Further servers and clerks involved in the violation, which the other fields do not already

@@ -47,9 +47,9 @@ export interface PropertyInfo {
 /** An invariant that must hold at every step. */
 export interface SafetyProperty extends PropertyInfo {
   /**
-   * Whether this step exercises the property; it is checked only then. This may read only what
-   * scope `server` allows, whatever the property's scope. In all methods, `facts` are those
-   * after the step.
+   * Whether the property needs to be checked in this step. This method must not read the state of
+   * any node but the one that took the step, even if the property's scope is `cluster`. As in the
+   * other methods, `facts` are the history variables after the step.
    */
   concerns(step: ObservedStep, facts: HistoryVariables): boolean;
   /**

@@ -7,7 +7,10 @@ import type { ChecksAdapter, StepChecks } from './stepChecks.ts';
 
 // Properties of the commands that leaders propose, shared by the leader-based protocols.
 
-/** What one step changed at one server, as the properties of proposals need it. */
+/**
+ * What one step changed at one server. It is the input of the safety properties that check leaders'
+ * proposals.
+ */
 export interface ProposalStep {
   /** Slots whose vote or decision changed, ascending. */
   readonly changed: readonly number[];
@@ -32,7 +35,10 @@ function slotsOf({ changed, proposalSlots }: ProposalStep): readonly number[] {
 const anySlot = ({ changed, proposalSlots }: ProposalStep) =>
   changed.length > 0 || proposalSlots.length > 0;
 
-/** PMMC's invariant C1. */
+/**
+ * The property that a leader proposes at most one command per slot in each ballot (PMMC's invariant
+ * C1).
+ */
 const oneCommandPerBallotProperty = proposalProperty(
   {
     id: 'MP-one-command',
@@ -64,7 +70,9 @@ const oneCommandPerBallotProperty = proposalProperty(
 );
 
 /**
- * PMMC's invariant C2, checked in both orders: the lower ballot may also reach its majority later.
+ * The property that no higher ballot proposes a value other than the chosen one (PMMC's invariant
+ * C2). It is also violated if the lower ballot reaches its majority only after the higher one has
+ * proposed.
  */
 const safeCommandProperty = proposalProperty(
   {

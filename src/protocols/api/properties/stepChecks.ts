@@ -4,7 +4,10 @@ import type { HistoryVariables } from '../historyVariables.ts';
 import type { ObservedStep } from '../world.ts';
 import type { SafetyProperty } from './property.ts';
 
-/** A property's checks, written against a view of one step at one server. */
+/**
+ * A safety property's checks, written against a view `S`, which is the data that they need about
+ * one step at one server.
+ */
 export interface StepChecks<S> {
   concerns(view: S): boolean;
   check(view: S): RuleFacts | null;
@@ -14,12 +17,18 @@ export interface StepChecks<S> {
 
 type PropertyChecks = Pick<SafetyProperty, 'concerns' | 'check' | 'findHarm' | 'prove'>;
 
-/** Turns checks on a view of a step into a property's methods. */
+/**
+ * Converts checks that take a view (data derived from a step) into the methods of a
+ * `SafetyProperty`, which take the step itself.
+ */
 export type ChecksAdapter<S> = (checks: StepChecks<S>) => PropertyChecks;
 
 type CreateView<V> = (step: ObservedStep, facts: HistoryVariables) => V;
 
-/** Caches the latest view, because all properties request it for the same step in turn. */
+/**
+ * Wraps `createView`, which derives data from a step, so that its latest result is cached. All
+ * properties request that data for the same step, one after another.
+ */
 export function cacheLatestView<V>(createView: CreateView<V>): CreateView<V> {
   let latest: { step: ObservedStep; facts: HistoryVariables; view: V } | null = null;
   return (step, facts) => {

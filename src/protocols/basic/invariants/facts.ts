@@ -52,8 +52,9 @@ function getStartValues(
 }
 
 /**
- * Records a proposer's ballots, the promises made in this step, and the values issued, from both
- * state and sent messages.
+ * Records what a server did in one instance in this step: the ballot that it started, the promises
+ * that it made and the values that it issued in phase 2. They are read from both its state and the
+ * messages that it sent.
  */
 function recordProposer(before: SlotFacts, step: ObservedStep, node: Address, at: number) {
   const was = getInstance(getServerState(step.before, node), at);
@@ -117,10 +118,10 @@ function withPromise(known: SlotFacts, ballot: Ballot | null, acceptor: Address)
 }
 
 /**
- * Whether this is a promise to the same proposer for a lower ballot in which no value was issued.
- * It can no longer matter, and dropping it stops an endlessly retrying proposer from adding one
- * record per round.
- * @param usedRounds the rounds in which that proposer has issued a value
+ * Whether the acceptor's new promise of `ballot` makes the record `given` unnecessary. That is so
+ * if `given` is its promise to the same proposer for a lower ballot in which no value was issued.
+ * Dropping such records stops an endlessly retrying proposer from adding one per ballot.
+ * @param usedRounds the round numbers of the ballots in which that proposer has issued a value
  */
 function isSuperseded(
   given: PromiseFact,

@@ -12,7 +12,9 @@ import { getInstance } from '../adapter/getInstance.ts';
 import { changesProposer, getTouchedInstances } from '../adapter/instanceChanges.ts';
 import type { PaxosInstance } from '../index.ts';
 
-/** One step's effect on one instance at one peer, with the instance's facts. */
+/**
+ * One step's effect on one instance at one peer, together with the instance's history variables.
+ */
 export interface InstanceStep {
   readonly seq: number;
   readonly server: Address;

@@ -86,11 +86,16 @@ export type ReplicaRoleMessage =
 
 /** The decisions that a replica's correctness depends on. Bugs override them. */
 export interface ReplicaRules {
-  /** A reply available without going through the log, or null. */
+  /**
+   * Returns the reply to an operation if it can be given without going through the log, or null.
+   */
   knownAnswer(replica: ReplicaContext, operation: KvOperation): ClerkSession | null;
   /** The log entry to apply for this instance; null if the replica must wait. */
   entryAt(peer: Peer, seq: number): Value | null;
-  /** The instances that new operations skip and that the replica waits for. */
+  /**
+   * Returns the instances that are in use. The replica waits for their decisions, and proposes new
+   * operations elsewhere.
+   */
   getTakenInstances(peer: Peer): TakenInstances;
   /** Returns an unapplied instance that makes an idle replica resume polling, or null. */
   findNewInstance(peer: Peer, before: Peer | null, applied: number): number | null;
@@ -102,7 +107,10 @@ export interface ReplicaRules {
   answersUnapplied(): boolean;
   /** The session table after applying one more operation. */
   sessionsWith(sessions: readonly ClerkSession[], latest: ClerkSession): readonly ClerkSession[];
-  /** The argument to Done after a poll. */
+  /**
+   * Returns the instance up to which the replica, by calling Done after a poll, allows Paxos to
+   * forget the log.
+   */
   doneAfter(applied: number, poll: PollResult): number;
   /** Whether the replica has waited long enough for the next instance. */
   shouldFillHoles(replica: ReplicaContext): boolean;
@@ -120,10 +128,10 @@ export const REPLICA_RULES: ReplicaRules = {
   entryAt: (peer, seq) => getAt(peer.instances, seq)?.learner.context.value ?? null,
 
   /**
-   * Counts every instance up to the last one with a decided client operation as in use. Replicas
-   * propose operations in consecutive instances, so any lower instance is in use and may have been
-   * missed. Another value that was started far ahead implies nothing about the instances before it,
-   * which stay free.
+   * Counts as in use every instance up to the last one with a decided client operation. Replicas
+   * propose operations in consecutive instances, so the lower instances are in use even if this
+   * server has missed them. Any other value may have been started far ahead, so it makes only its
+   * own instance count as in use.
    */
   getTakenInstances({ instances }) {
     const max = findLastKey(instances, holdsOperation);
@@ -154,7 +162,10 @@ export const REPLICA_RULES: ReplicaRules = {
   /** Keeps the latest reply per clerk. */
   sessionsWith: withLatestSession,
 
-  /** Done covers only the applied instances, because Paxos then forgets them for good. */
+  /**
+   * Passes only the last applied instance to Done, because that call allows Paxos to forget all
+   * instances up to it for good.
+   */
   doneAfter: (applied) => applied,
 
   /**

@@ -7,7 +7,10 @@ import { createReplicaRole, type ReplicaRole, type ReplicaState } from './replic
 import { createReplicaContext, POLL_TIMER } from './replicaActions.ts';
 import type { ReplicaEvent, ReplicaRoleMessage, ReplicaRules } from './replicaRules.ts';
 
-/** A Paxos peer with a replica, which uses only the peer's public calls. */
+/**
+ * A Paxos peer together with a key/value replica. The replica uses the peer only through its public
+ * calls.
+ */
 export interface BasicKvServer extends Peer {
   readonly replica: ReplicaState;
 }

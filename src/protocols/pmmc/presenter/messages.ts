@@ -14,8 +14,8 @@ const isRejection = (message: PmmcMessage): boolean =>
   pmmcProtocol.getMessageCategory(message) === 'reject';
 
 /**
- * The display names of the kinds of message that the name of their general category does not
- * describe well.
+ * Display names for some kinds of message. A message is normally named after its general category,
+ * which does not describe these kinds well.
  */
 const NAMES: Partial<Record<PmmcMessageKind, string>> = {
   propose: 'propose',

@@ -32,8 +32,8 @@ export interface ClerkContext {
   /** Zero-based attempt number of the outstanding operation. */
   readonly attempt: number;
   /**
-   * Queued calls by their future id. An IntMap, because there may be thousands and steps share most
-   * of them.
+   * The queued calls, keyed by the id that each will get. An `IntMap` is used because there may be
+   * thousands of them, and successive states can then share most of the map.
    */
   readonly queue: IntMap<QueuedCall>;
 }

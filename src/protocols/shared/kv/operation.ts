@@ -11,7 +11,10 @@ export interface KvRequest {
   readonly value: string;
 }
 
-/** One clerk call, identified by clerk and id (starting at 1). This is the lab's tagged Op. */
+/**
+ * One clerk call, identified by its clerk and an id that starts at 1. It corresponds to the `Op`
+ * that the MIT lab stores in the log.
+ */
 export interface KvOperation extends KvRequest {
   readonly clerk: Address;
   readonly id: number;

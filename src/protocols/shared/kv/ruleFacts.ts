@@ -30,8 +30,8 @@ export type KvRuleFacts = {
   'replica.skipRepeated': Call & { seq: number };
   'replica.fillHole': { seq: number; waitedMs: number };
   /**
-   * A leader takes a client's request. Only a bug sets `repliesEarly`, or `isUnanswered` in the
-   * next rule.
+   * A leader takes a client's request. Only a bug sets `repliesEarly`. The same holds for
+   * `isUnanswered` in the rule `service.duplicate`.
    */
   'service.take': Call & { repliesEarly?: boolean };
   'service.duplicate': Call & { isLatest: boolean; isUnanswered?: boolean };
