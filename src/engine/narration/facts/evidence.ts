@@ -21,8 +21,8 @@ export interface Evidence {
    */
   readonly holes?: readonly number[] | undefined;
   /**
-   * The part of the state that the caption is about: the server's log cells, its Min, or a fault
-   * that stops the cluster (`obstacle`).
+   * The part of the state that the caption is about: the server's log cells, its garbage-collection
+   * point (`min`), or a fault that stops the cluster (`obstacle`).
    */
   readonly state?: 'cells' | 'min' | 'obstacle' | undefined;
 }

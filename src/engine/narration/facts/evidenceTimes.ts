@@ -67,8 +67,9 @@ function findFirstEvent(
 }
 
 /**
- * Whether the history variables show that a server has done what `deed` says. They keep only the
- * higher promises and started ballots, so a higher ballot counts as evidence for a lower one.
+ * Whether the history variables show that a server has done what `deed` says. They may keep only
+ * the highest ballot that a server has promised or started, so a higher ballot counts as evidence
+ * for a lower one.
  */
 function hasDone(facts: HistoryVariables, slot: number, deed: ServerEvidence): boolean {
   const { node, did, ballot, value } = deed;

@@ -217,8 +217,9 @@ const selectAnnouncements = (
 ];
 
 /**
- * Whether a message stays highlighted when two rounds share the diagram. Every message does, except
- * delivered `accepted` messages, and delivered prepares and accepts whose reply is not in `round`.
+ * Whether a message is kept when a round is shown in brief, because it shares the diagram with
+ * another round. Delivered `accepted` messages are left out, and so are delivered prepares and
+ * accepts whose reply is not in `round`.
  */
 function isBackbone(one: RecentMessage, round: Messages): boolean {
   const { category } = one.view;

@@ -47,8 +47,8 @@ export interface RunExplanation {
    */
   readonly request: RequestRoute | undefined;
   /**
-   * Where the requests' values were first chosen, and the values chosen to fill any holes before
-   * them.
+   * The slot, ballot and event in which each request's value was first chosen, and likewise for any
+   * value that filled a hole for which a request had to wait.
    */
   readonly choices: readonly Choice[];
   readonly adoption: Adoption | null;
@@ -244,9 +244,10 @@ function abridge({ messages, choice, filling }: RequestRoute): readonly TracedMe
 }
 
 /**
- * Returns the faults and repairs since a request began at the event `start`. If the user has
- * crashed or repaired a server or the network after the request ended at `end`, returns only the
- * latest series of faults, or the latest series of repairs.
+ * Returns the faults and repairs to explain for a request that began at the event `start` and ended
+ * at `end`. Normally these are all those since `start`. If the user has broken or repaired a server
+ * or the network after `end`, they are only the latest run of consecutive faults, or of consecutive
+ * repairs.
  */
 function selectActions(all: readonly Action[], start: number, end: number): readonly Action[] {
   const later = all.filter(({ eventIndex }) => eventIndex > end);

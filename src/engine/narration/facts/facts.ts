@@ -3,9 +3,8 @@ import type { Vote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
 
 /**
- * A fact that a caption can state about Min, about the log's slots, or about a proposer adopting a
- * value. `sentences/factWords.ts` turns each kind into text, as it does for the faults of
- * `faults.ts`.
+ * A fact that a caption can state about garbage collection, about the log's slots, or about a
+ * proposer adopting a value. `sentences/factWords.ts` turns each kind into text.
  */
 export type Fact = MinFact | SlotFact | AdoptionFact;
 
@@ -33,19 +32,22 @@ export interface SlotsHeld {
   readonly holders: readonly Address[];
 }
 
-/** The numbers from which the server `observer` computes its Min. */
+/**
+ * The numbers from which the server `observer` computes its Min, the point below which it forgets
+ * slots.
+ */
 export interface MinFormula extends MinView {
   readonly kind: 'minFormula';
   /**
-   * The lowest Done that the server `observer` has heard. It is null until it has heard a Done from
-   * every server.
+   * The lowest Done (the highest slot that a server has applied) among those that the servers have
+   * reported to `observer`. It is null until every server has reported one.
    */
   readonly lowestHeard: number | null;
 }
 
 /**
- * Why one server keeps the Min of another server (`observer`) from rising. Either it is behind, or
- * the observer has not heard of its progress.
+ * Why one server keeps another server (`observer`) from garbage-collecting more slots. Either the
+ * first server is behind, or the observer has not heard of its progress.
  */
 export type HolderFact =
   | { readonly kind: 'holderBehind' }
@@ -53,8 +55,8 @@ export type HolderFact =
       readonly kind: 'holderUnheard';
       readonly observer: Address;
       /**
-       * The latest Done that `observer` has received from the server that holds back its Min, or
-       * null if it has received none.
+       * The highest applied slot (Done) that the server holding up garbage collection has reported
+       * to `observer`, or null if it has reported none.
        */
       readonly heard: number | null;
     };
@@ -66,15 +68,15 @@ interface CollectionHeld {
 }
 
 /**
- * Why a server's Min is not higher. If `holders` is empty, the server has heard the same Done from
- * every server.
+ * Why a server cannot garbage-collect more slots. If `holders` is empty, every server has reported
+ * the same progress to it.
  */
 export type MinReason = MinView &
   (
     | { readonly kind: 'holdersStuck' | 'noDoneHeard' | 'lowestDone' | 'slotKept' | 'allCleared' }
     /**
-     * The short form of every other reason: the server is waiting to hear more from the servers
-     * that hold back its Min.
+     * A short form that can stand in for any other reason: the server is waiting for news from the
+     * servers that hold up its garbage collection.
      */
     | { readonly kind: 'progressAwaited' }
     | { readonly kind: 'newerDoneUnheard'; readonly done: number }
@@ -90,8 +92,8 @@ export interface Forgetting {
   readonly from: number;
   readonly min: number;
   /**
-   * Whether Min has risen for the first time in the run, or by several slots at once. If so, the
-   * caption also gives the cause.
+   * Whether this is the run's first garbage collection, or one that frees several slots at once. If
+   * so, the caption also gives the cause.
    */
   readonly isNotable: boolean;
 }

@@ -29,9 +29,9 @@ import { describeFact } from './factWords.ts';
 
 /**
  * Returns the caption for an ordinary request while the *Keep sending* switch is on. It says which
- * faults are present and how the cluster copes. The second part is evaluated as of the latest
- * request, fault or repair, so that the text stays long enough to be read. An event that makes it
- * untrue gets its own caption.
+ * faults are present and how the cluster copes. How it copes is judged as of the latest request,
+ * fault or repair, so that the text does not change before it can be read. An event that makes the
+ * text untrue gets its own caption.
  */
 export function describeBusyCluster(source: RunSource): Statement {
   const { snapshot, trace, records } = source;

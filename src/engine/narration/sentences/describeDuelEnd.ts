@@ -54,9 +54,9 @@ export function describeDuelEnd(source: RunSource, run: Run, drawsWait: boolean)
 }
 
 /**
- * Names the change that ended a duel, such as "Backoff" or "Random timeouts". If the retry timeout
- * itself was changed too, that alone may have ended the duel, so it returns just "The new
- * timeouts".
+ * Names the change that ended a duel of proposers, such as "Backoff" or "Random timeouts". If the
+ * length of the retry timeout was changed too, it returns just "The new timeouts", because the new
+ * length alone may have ended the duel.
  */
 function nameCure(snapshot: Snapshot, { retryMs }: Duel): string {
   if (getTimeouts(snapshot.protocol, snapshot.world.timerMs).retry !== retryMs)

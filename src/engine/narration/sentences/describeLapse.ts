@@ -38,8 +38,8 @@ export const nameBugs = (bugs: readonly string[], protocol: ProtocolName): Phras
   phrase`the bug${bugs.length > 1 ? 's' : ''} ${formatQuotedBugTitles(protocol, bugs)}`;
 
 /**
- * A lapse is the event that is blamed for a safety violation. Returns the protocol rule that the
- * lapse's server broke in that event, or null if it broke none.
+ * Returns the protocol rule that a server broke in the event that is blamed for a safety violation
+ * (the `Lapse`), or null if that server broke none.
  */
 export function findOwnBreach(
   { step, server, breaches }: Lapse,

@@ -97,8 +97,9 @@ function describeDone(call: DoneCall, before: Snapshot, after: Snapshot): Statem
 }
 
 /**
- * Returns an instance that this call of Done newly covers although the server has not decided it.
- * If there are several, it returns the highest. Returns null if the server has decided them all.
+ * Returns the highest instance that a call of Done(seq) releases for garbage collection although
+ * the server has not decided it. Instances that an earlier call released do not count. Returns null
+ * if there is none.
  */
 function findUndecidedInstance(before: Snapshot, { server, seq }: DoneCall): number | null {
   const state = getServerState(before.world, server);

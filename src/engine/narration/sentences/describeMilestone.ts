@@ -164,7 +164,8 @@ function addCopiedReply(whole: Summary, { brief }: Wording, main: MilestonePart)
 /**
  * Returns the event that a caption mentions first, given simultaneous events sorted by importance.
  * Normally this is the most important one. However, a new hole comes before the decision that
- * creates it, and a first or large rise of Min comes before the ordinary start of a phase.
+ * creates it. The run's first garbage collection, or one of several slots, comes before the
+ * ordinary start of a phase.
  */
 export function findMainPart(all: readonly MilestonePart[]): MilestonePart {
   const parts = selectNews(all);

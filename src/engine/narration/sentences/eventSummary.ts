@@ -37,8 +37,8 @@ export interface EventSummary {
    */
   readonly headline: EventSummaryItem;
   /**
-   * The instance that the headline is about. It is null unless the run has several instances and
-   * the headline's own sentence does not name one.
+   * The instance to name in a prefix such as "Instance 2:" before the event's one-sentence summary.
+   * It is null if the run has only one instance, or if the sentence already names one.
    */
   readonly instance: number | null;
   /** Every rule that fired, in order, plus dropped messages and violations. */
@@ -217,8 +217,9 @@ function lossesOf({ event, outcome, after }: EventStep): EventSummaryItem[] {
 }
 
 /**
- * Converts a violation into an item of an event's summary. The event's main violation replaces its
- * normal caption, so if the event is a restart with an empty disk, that item says so too.
+ * Converts a violation into an item of an event's summary. If the event is a restart with an empty
+ * disk, the item for its main violation mentions the disk too, because that item replaces the
+ * event's normal caption.
  */
 function toSummaryItem(violation: Violation, step: EventStep, isMain: boolean): EventSummaryItem {
   const { event, after } = step;

@@ -69,8 +69,9 @@ export function citeCopiedReply(
 }
 
 /**
- * Returns the server and the message that a caption about a rise of Min refers to. If Min rises
- * twice at one instant, the message is the one that caused the higher value.
+ * Returns the server and the message that a caption about garbage collection refers to. If slots
+ * are collected twice at one instant, the message is the one that led to the higher slots being
+ * collected.
  */
 function getMinEvidence(parts: readonly MilestonePart[]): Evidence {
   const moves = parts.filter(({ kind }) => kind === 'min');

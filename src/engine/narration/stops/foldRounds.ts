@@ -66,8 +66,9 @@ export function createCatchUpFolder(): (
    */
   let hasSeenStart = false;
   /**
-   * Whether the last catch-up stopped making progress. If so, a server's further prepares do not
-   * start a new catch-up, because playback would otherwise never end.
+   * Whether the last catch-up stopped making progress. If so, further prepares from the lagging
+   * server are not treated as a new catch-up. A server that retries forever would otherwise keep
+   * playback from ending.
    */
   let hasStalled = false;
 

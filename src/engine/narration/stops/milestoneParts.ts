@@ -57,7 +57,10 @@ export type MilestoneKind = (typeof MILESTONE_KINDS)[number];
 export interface MilestonePart {
   readonly kind: MilestoneKind;
   readonly step: BranchStep;
-  /** The slot that this event is about. For the kind `min`, it is the new Min. */
+  /**
+   * The slot that this event is about. For a garbage collection (the kind `min`), it is the lowest
+   * slot that the server still keeps.
+   */
   readonly slot?: number | undefined;
   /**
    * The message that was sent, if this event is the sending of a request, a prepare, an accept or a
@@ -66,7 +69,7 @@ export interface MilestonePart {
   readonly sent?: Envelope<ClusterMessage> | undefined;
   /**
    * The servers that were behind just before this event, with the slots that they lacked. It is set
-   * only if the event learns or asks for a missed slot.
+   * only if, in this event, a server learns a slot that it missed or sends a prepare for one.
    */
   readonly missedByServer?: readonly MissedSlots[];
   /**

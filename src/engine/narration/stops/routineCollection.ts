@@ -28,16 +28,17 @@ type CollectionFilter = (
 ) => readonly MilestonePart[];
 
 /**
- * Creates a filter that keeps routine garbage collection from getting a caption. The filter must be
- * called with the groups of steps in order, because that is how it learns of a script's upcoming
- * faults, which are not in the trace yet.
+ * Creates a filter that keeps routine garbage collection from getting a caption. What counts as
+ * routine depends on whether a fault has occurred yet. The filter must be called with the groups of
+ * steps in order, because a script's upcoming faults are not in the trace and show up only in those
+ * steps.
  */
 export function createCollectionFilter(trace: RunTrace, lags: LagFollower): CollectionFilter {
   // A run that begins with a prepared log is not about garbage collection, just like a run with a
   // fault.
   let firstFault = trace.preludeMessages ? 0 : (trace.actions[0] ?? Infinity);
 
-  /** Whether these simultaneous rises of one server's Min deserve a caption. */
+  /** Whether these simultaneous garbage collections by one server deserve a caption. */
   function isNews(moves: readonly MilestonePart[]): boolean {
     const { before, outcome, eventIndex } = (moves[0] as MilestonePart).step;
     const { step, slot: to = 0 } = moves.at(-1) as MilestonePart;

@@ -15,8 +15,8 @@ export interface EditDescription {
    */
   readonly description: string;
   /**
-   * A key for merging consecutive keystrokes into one undo step. It is equal for keystrokes that
-   * add to the same text field, and equal for those that erase from it. It is null for any other
+   * A key for merging consecutive keystrokes into one undo step. Keystrokes share a key if they
+   * edit the same text field and either all add text or all erase it. It is null for any other
    * edit.
    */
   readonly keystroke: string | null;

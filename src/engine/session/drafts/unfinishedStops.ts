@@ -16,8 +16,9 @@ const ORDER_STEP = 2 ** -20;
 
 /**
  * Returns a lesson draft that restores unfinished slides and questions, which earlier releases
- * stored separately from the lesson's file. The `order` of each is the number of finished slides
- * and questions before it at its event.
+ * stored separately from the lesson's file.
+ * @param stops the unfinished slides and questions. Each one's `order` says how many finished ones
+ *   precede it at the same event.
  */
 export function restoreUnfinishedStops(
   stops: readonly DraftStop[],

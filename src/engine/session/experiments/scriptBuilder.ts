@@ -207,8 +207,9 @@ export const hasPings = ({ cluster }: ScriptBuilder): boolean =>
   getProtocol(cluster.protocol).messageKinds.includes('ping');
 
 /**
- * How many of a server's periodic leader checks `timeOutFirst` fires early. The first check still
- * finds the leader's last sign of life, and the second is the first miss.
+ * How many of a server's periodic checks on the leader `timeOutFirst` fires early. The first check
+ * finds that the leader has been heard from since the previous one. The second is the first to find
+ * the leader silent.
  */
 const EARLY_CHECKS = 2;
 

@@ -14,8 +14,9 @@ const getFaultKey = ({ event, message }: Action): string =>
   message ? `${event.type} ${getMessageKey(message)}` : JSON.stringify({ ...event, at: 0 });
 
 /**
- * Returns only the viewer's own actions in a what-if (a change that the viewer tries on a slide).
- * It removes the script's faults, which the what-if repeats as ordinary actions.
+ * Returns only the viewer's own actions in a what-if (a change that the viewer tries on a slide). A
+ * what-if also performs the faults that the slide's script would have made, and those are removed
+ * here.
  * @param departure the event index of the viewer's first action
  * @param slideEnd the index of the script's last event that the viewer has seen
  */

@@ -44,8 +44,8 @@ export interface PlaylistSituation {
   readonly at: number;
   readonly length: number;
   /**
-   * Whether the current slide shows the simulation. It is false on a text slide and while a slide
-   * is still being simulated, when only the playlist decides what comes next.
+   * Whether the current slide shows the simulation. It is false on a text slide, and while a slide
+   * is still being simulated. In both cases, the playlist alone decides what comes next.
    */
   readonly showsRun: boolean;
   readonly figure: { readonly step: number; readonly steps: number };

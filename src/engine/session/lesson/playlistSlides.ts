@@ -64,9 +64,9 @@ export const getLessonRecapSlide = ({ id, recap }: NumberedLesson): TextSlide =>
 });
 
 /**
- * Returns the simulation slide whose run is open at playlist index `at`, for the sandbox and for
- * links. For a title slide this is the next simulation slide, and for a text slide it is the
- * previous one. Returns undefined if the playlist has none.
+ * Returns the simulation slide whose run is open while the playlist is at index `at`. The sandbox
+ * and links use that run. If the slide at `at` shows no simulation, a title slide uses the next
+ * simulation slide, and a text slide the previous one. Returns undefined if the playlist has none.
  */
 export function getRunSlideAt(slides: readonly LoadedSlide[], at: number): RunSlide | undefined {
   const slide = slides[at];

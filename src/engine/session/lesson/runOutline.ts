@@ -35,7 +35,10 @@ export interface RunOutline {
    * Whether, at the end of any script step, the next slot that some server has to apply is a hole.
    */
   readonly hasHoles: boolean;
-  /** Whether a server forgets a slot, or the script calls Done. */
+  /**
+   * Whether a server garbage-collects a slot, or the script calls the Paxos library's Done to
+   * release one.
+   */
   readonly collectsGarbage: boolean;
   /** Whether any client resends a request. */
   readonly hasRetries: boolean;

@@ -41,8 +41,8 @@ export interface SlideOptions {
    */
   readonly timers: 'fired' | 'all' | 'none';
   /**
-   * Whether the timeline shows all its notes on the servers' lines. If false, it notes only changes
-   * of status and chosen values.
+   * Whether the timeline shows all its text labels along the servers' lines. If false, it labels
+   * only changes of status and chosen values.
    */
   readonly showsNotes: boolean;
   readonly showsDropped: boolean;
@@ -61,8 +61,8 @@ export interface SlideOptions {
   /** Whether a message's label names its slot. */
   readonly namesSlots: boolean;
   /**
-   * Whether a message's label includes the data piggybacked on it: Done, or how far the log is
-   * decided or applied.
+   * Whether a message's label includes the progress piggybacked on it: how far the log is decided,
+   * applied or released for garbage collection (Done).
    */
   readonly showsPiggyback: boolean;
   /**
@@ -171,8 +171,8 @@ export const showsChosen = ({ chosenSlots }: SlideOptions, slot: number): boolea
   chosenSlots === 'all' || chosenSlots.includes(slot);
 
 /**
- * Whether the slide highlights a part of the log diagram, such as the store or Min, which no other
- * diagram shows.
+ * Whether the slide highlights a part of the log diagram that no other diagram shows, such as the
+ * key/value store or the garbage-collection point (Min).
  */
 export const pointsAtLogPart = ({ point }: SlideOptions): boolean =>
   point?.some((target) => 'part' in target) ?? false;
@@ -237,9 +237,9 @@ const hasOwnLayout = (listed: readonly SlideDiagram[]): boolean =>
   (listed.length > 0 && !listed.includes('cluster'));
 
 /**
- * Returns the diagrams that a slide shows. Slides that show the cluster diagram without the
- * timeline or the votes either all have the log beside it or all do not, so that the servers do not
- * move between slides.
+ * Returns the diagrams that a slide shows. If the slide shows the cluster diagram without the
+ * timeline or the votes, whether the log appears beside it is decided once for the whole scenario.
+ * The servers then do not move between slides.
  */
 function getDiagrams(
   scenario: Scenario,

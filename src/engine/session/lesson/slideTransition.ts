@@ -5,9 +5,10 @@ import { isHeartbeat } from '../../snapshot/messageTitles.ts';
 import type { SessionCore } from '../playback/core/sessionCore.ts';
 
 /**
- * One phase of the animation between two slides. Each hop of messages covers the events after
- * `from` up to `to`, in up to two phases. During `arriving`, the messages in flight travel to their
- * receivers. During `leaving`, their effects appear and new messages depart.
+ * One phase of the animation between two slides. The animation is a series of hops, each of which
+ * moves the messages that are in flight together and covers the events after `from` up to `to`. A
+ * hop has up to two phases. During `arriving`, the messages travel to their receivers. During
+ * `leaving`, their effects appear and new messages depart.
  */
 export interface TransitionPhase {
   readonly kind: 'arriving' | 'leaving';
@@ -80,9 +81,10 @@ export function createTransitionPlayer(
 
 /**
  * Divides the events between `start` and the cursor into animation phases. Messages that are in
- * flight together travel together, so a broadcast is one hop.
+ * flight together move together, in one hop, as a broadcast does.
  * @param countsHeartbeats whether heartbeats count as hops. Set it if the slide shows the timeline,
- *   which draws heartbeats, so that their effects wait for them.
+ *   which draws heartbeats, so that a heartbeat's effect does not appear before the heartbeat has
+ *   arrived.
  */
 function getPhases(
   branch: Branch,

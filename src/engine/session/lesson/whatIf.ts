@@ -154,8 +154,9 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
 
   /**
    * Returns the index of the script's last event that the viewer had seen before leaving the
-   * lesson. Returns Infinity if that is unknown, as in a run opened from a link, so that any of the
-   * script's faults may count as repeated.
+   * lesson. Returns Infinity if that is unknown, as in a run opened from a link. Any later action
+   * that matches one of the script's faults may then be attributed to the script instead of the
+   * viewer.
    */
   function getSlideEnd(): number {
     const { run, departures } = branch();

@@ -1,8 +1,9 @@
 import type { KvRequest, OperationKind } from '#protocols/shared/kv/operation';
 
 /**
- * The repeating sequence of operations that *Keep sending* generates. Its length is prime, so every
- * key gets each operation in turn, and a Put soon resets a value that Appends have lengthened.
+ * The repeating sequence of operations that *Keep sending* generates. The keys rotate too, and this
+ * sequence has a prime length so that every key gets each operation in turn. A value that Appends
+ * have lengthened is therefore soon reset by a Put.
  */
 const MIX: readonly OperationKind[] = ['put', 'put', 'put', 'append', 'put', 'get', 'put'];
 const KEYS = 'abc';

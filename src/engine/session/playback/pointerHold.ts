@@ -12,7 +12,7 @@ function showsOutcome(now: SessionState, before: SessionState): boolean {
 
 /**
  * Holds playback while the mouse is over something clickable, so that the target is still there
- * when the user clicks. After a fault or a repair, playback is not held until the outcome has been
+ * when the user clicks. After a fault or a repair, the mouse is ignored until the outcome has been
  * shown.
  * @returns the function to call when the mouse moves, clicks or leaves
  */

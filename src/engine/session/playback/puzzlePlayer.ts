@@ -91,7 +91,8 @@ function playToRest(branch: Branch): void {
 
 /**
  * Returns the snapshot at which a puzzle's run will become idle, or null if the branch has already
- * got there. A branch can end earlier if the user made a fault while the *Details* panel was open.
+ * got there. A branch may stop short of that point if the user added a fault while the *Details*
+ * panel was open.
  */
 export function findComingRest(record: CurrentBranchReader, length: number): Snapshot | null {
   if (length >= MAX_EVENTS) return null;

@@ -33,8 +33,8 @@ const CATCH_UP_AFTER_FRAMES = 20;
 const BLUR_FRAMES = 6;
 
 /**
- * The largest cursor move, in events, that still counts as reading. A user who moves further at
- * once is scrubbing.
+ * The largest cursor move, in events, that is rendered as an ordinary step. A longer move means
+ * that the user is scrubbing, and is rendered as fast-forward.
  */
 const LEAP_EVENTS = 50;
 /**

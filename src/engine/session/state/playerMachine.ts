@@ -76,7 +76,10 @@ export const playerMachine = createMachine({
     RUN_TO_GOAL: '.runningToGoal',
   },
   states: {
-    /** A stored run is being replayed. An interruption would lose the rest of it, so these events are ignored. */
+    /**
+     * A stored run is being replayed. Requests to play, pause or move the cursor are ignored,
+     * because an interruption would lose the rest of the run.
+     */
     loading: {
       on: {
         ARRIVE: 'ready',

@@ -108,8 +108,9 @@ export function findOutcome(state: SessionState): Outcome | null {
 }
 
 /**
- * Returns the outcome of a puzzle whose goal is about Min, or null for any other run. It describes
- * what happened to Min, whatever else the faults did.
+ * Returns the outcome caption of a puzzle whose goal is about a server's garbage-collection point
+ * (Min), or null for any other run. It describes what happened to Min, whatever else the faults
+ * did.
  */
 function describePuzzleGoal(scope: OutcomeScope): Outcome | null {
   const sentence = describeMinGoal(scope);

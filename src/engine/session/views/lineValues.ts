@@ -169,8 +169,8 @@ const DESCRIPTIONS: Readonly<Record<LineValueKind, Describe>> = {
 
 /**
  * Returns the annotation to show beside a line of pseudo-code, or null if there is none.
- * @param facts the data of the rule that ran the line. If the line did not run, only the line for
- *   Min has an annotation.
+ * @param facts the data of the rule that ran the line, or undefined if the line did not run. In
+ *   that case, only the line that computes the garbage-collection point (Min) has an annotation.
  */
 export function getLineValue(
   kind: LineValueKind,

@@ -21,7 +21,7 @@ export interface RoleDisc {
    */
   readonly kind: 'running' | 'bystander' | 'crashed';
   /**
-   * The value that the server has accepted or decided, if its machine is in the "accepted" or
+   * The value that the server has accepted or decided, if its state machine is in the "accepted" or
    * "decided" state.
    */
   readonly value: string | null;
@@ -30,8 +30,9 @@ export interface RoleDisc {
 /**
  * Returns a badge for each server that has this role's state machine in the slot of `subject`,
  * either in memory or on disk.
- * @param view the machine of the server that the diagram follows. Its state is used for that
- *   server, because it also covers a scout or commander that has just finished.
+ * @param view the state machine of the server that the diagram follows. That server's badge takes
+ *   its state from here, because the view still includes a PMMC scout or commander that has just
+ *   finished.
  */
 export function getRoleDiscs(
   snapshot: Snapshot,

@@ -41,8 +41,8 @@ export interface RoleStep {
   readonly legend: string | undefined;
   readonly terms: readonly string[];
   /**
-   * Whether a bug is enabled that changes no line of the pseudo-code. The listing then differs from
-   * what the server really runs, so it shows no values.
+   * Whether an enabled bug does not show in the pseudo-code. The listing then differs from what the
+   * server really runs, so no values are shown beside its lines.
    */
   readonly hidesBug: boolean;
 }

@@ -32,11 +32,14 @@ export interface RoleChart {
  */
 export interface RoleView {
   readonly machine: RoleChart;
-  /** The machine's current state, or null if the server is down or runs no such machine. */
+  /**
+   * The state machine's current state, or null if the server is down or runs no state machine for
+   * this role.
+   */
   readonly state: string | null;
   /**
-   * A note that says which machine this is if the server has several for the role, or why there is
-   * none.
+   * A short text that says which state machine this is, if the server runs several for the role. If
+   * it runs none, the text says why.
    */
   readonly note: string | null;
   /** The transitions taken in the event, in order. */
@@ -57,8 +60,8 @@ export interface RoleCursor {
 }
 
 /**
- * Returns the state of each role's machine at a server after an event. The list has the same roles
- * in the same order for every server and event of a run.
+ * Returns the state of each role's state machine at a server after an event. The list has the same
+ * roles in the same order for every server and event of a run.
  */
 export function getRoleViews({ server, seq }: ServerSlot, cursor: RoleCursor): readonly RoleView[] {
   const statecharts = getRoleStatecharts(cursor.run.initial.protocol);
@@ -92,8 +95,8 @@ export function getRoleViews({ server, seq }: ServerSlot, cursor: RoleCursor): r
 }
 
 /**
- * Simulates an event again to observe which transitions a server's machines take. Returns those
- * transitions and the server's state afterwards.
+ * Simulates an event again to observe which transitions a server's state machines take. Returns
+ * those transitions and the server's state afterwards.
  */
 function repeatEvent(
   server: Address,

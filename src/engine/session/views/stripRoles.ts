@@ -91,9 +91,9 @@ function getRolesAt(
 }
 
 /**
- * Filters a role's history to the transitions that led to the state that their machine is still in.
- * A scout or commander that has finished no longer exists on the server, so its last transition
- * gives its state.
+ * Filters a role's history to the transitions whose state machine is still in the state that they
+ * led to. A PMMC scout or commander that has finished no longer exists on the server, so its
+ * current state is taken from its last transition.
  * @param history the role after each of its server's events, newest first
  */
 function dropOutdated(history: readonly StripRole[], current: StripRole): readonly StripRole[] {

@@ -30,8 +30,8 @@ import type { ServerSlot } from './inspector.ts';
 export interface StripSubject extends ServerSlot {
   readonly firstEvent: number;
   /**
-   * The index of the last event in the range. The machines are shown in the states that they have
-   * after it.
+   * The index of the last event whose transitions are highlighted. The state machines are shown as
+   * they are after this event.
    */
   readonly lastEvent: number;
   /** The event that the caption describes, if it describes one. */

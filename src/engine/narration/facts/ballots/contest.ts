@@ -136,8 +136,8 @@ const indexRestarts = createAppendOnlyIndex(({ kind, server }: NotableEvent) =>
 );
 
 /**
- * Whether the message is a duplicate that the network or the user made of a message that was sent
- * only once.
+ * Whether the message is an extra copy made by the network or the user, as opposed to a message
+ * that its sender really sent.
  */
 export const isCopy = ({ uncounted, from, to }: TracedMessage): boolean =>
   uncounted === true && from !== to;
@@ -223,9 +223,9 @@ function findElectionStart(source: RunSource, { message, sentEventIndex }: Trace
 }
 
 /**
- * Returns the leaders' prepares from the event `since` on. A leader keeps resending its prepare
- * while a server is down, so resends before the event `firstEvent` are included only if they
- * arrived.
+ * Returns the leaders' prepares from the event `since` on. It leaves out resends from before the
+ * event `firstEvent` that never arrived, because a leader keeps resending its prepare for as long
+ * as a server is down.
  */
 function listElectionRequests(
   source: RunSource,
@@ -392,8 +392,9 @@ export function findContest(
 
 /**
  * Describes the leader election to which this prepare belongs, as a `Contest` with a single ballot
- * in the next unused slot. It is a substitute for when the leader has not proposed in any slot.
- * Returns null after a reconfiguration, because the acceptors then depend on the slot.
+ * in the next unused slot. Use it when the leader has not proposed in any slot, so that no real
+ * slot shows its ballot. Returns null after a reconfiguration, because the acceptors then depend on
+ * the slot.
  */
 export function findElection(source: RunSource, prepare: TracedMessage): Contest | null {
   const { snapshot, eventIndex } = source;

@@ -83,8 +83,9 @@ export function listPhases(source: RunSource, { slot, ballots }: Contest): reado
 }
 
 /**
- * Returns the furthest phase that these ballots began from the event `since` and before the event
- * `before`. That is the latest phase 2, or the latest phase 1 if there is none.
+ * Returns the latest phase 2 that one of these ballots began, or the latest phase 1 if none began
+ * phase 2. Only phases that began at or after the event `since`, and before the event `before`, are
+ * considered.
  */
 export function findFurthestPhase(
   source: RunSource,

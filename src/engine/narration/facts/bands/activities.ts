@@ -49,8 +49,8 @@ export interface AttemptActivity extends Period {
    */
   readonly repeats: readonly Attempt[];
   /**
-   * Whether an earlier round in this slot lacked a majority, and this round has succeeded or still
-   * can.
+   * Whether this round retries a slot after an earlier round there could not reach a majority. It
+   * is set only if this round has succeeded or still can.
    */
   readonly isAfterRepair?: boolean;
   /**
@@ -421,9 +421,10 @@ function isFurtherTry(
 
 /**
  * Returns the periods in which a lagging server learns the slots that it missed. A new period
- * starts at each client request and each repair of a fault. If the server missed only a few slots,
- * two things are left out: rounds that it runs one at a time, which are drawn as ordinary rounds,
- * and decisions that arrive with no repair before them.
+ * starts at each client request and each repair of a fault.
+ * If the server missed only a few slots, the rounds that it runs one at a time are left out,
+ * because they are drawn as ordinary rounds. So are the decisions that reach it with no repair
+ * before them.
  */
 function listCatchUpActivities(
   { trace, eventIndex }: Position,

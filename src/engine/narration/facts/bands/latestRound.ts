@@ -1,7 +1,8 @@
 import { divideIntoBands } from './divideIntoBands.ts';
 
 /**
- * Returns the first event of the run's latest round or election, or 0 if no other came before it.
+ * Returns the first event of the run's latest round or election. Returns 0 unless the run has at
+ * least two rounds or elections.
  */
 export function findLatestRoundStart(position: Parameters<typeof divideIntoBands>[0]): number {
   const { bands } = divideIntoBands(position, null, 0);

@@ -41,8 +41,9 @@ const MAX_MESSAGES_PER_REQUEST = 200;
 const SLOTS_WITH_ELECTION = 3;
 
 /**
- * How many requests it takes for Min to move after a server recovers. The first carries the
- * server's Done to the proposer, and the second moves Min.
+ * How many requests it takes, after a server recovers, before the slots that it missed can be
+ * garbage-collected. The first request tells the proposer how far that server has applied the log
+ * (its Done). The second raises the garbage-collection point (Min).
  */
 const REQUESTS_FOR_MIN = 2;
 
@@ -92,10 +93,10 @@ const isHealthy = (trace: RunTrace, at: number): boolean =>
   listLagsBetween(trace, at, at).every(({ closedAt }) => closedAt !== null);
 
 /**
- * Whether garbage collection has yet to catch up with a recent outage. This is true if a fault made
- * a server fall behind at some time between the events `since` and `at`, and Min has not yet passed
- * the slots that it missed. The timeline keeps the outage on screen until then, so that the user
- * sees Min move.
+ * Whether the slots that a server missed in a recent outage have yet to be garbage-collected. The
+ * outage counts if a fault kept the server behind at some time between the events `since` and `at`.
+ * The timeline keeps the outage on screen until those slots are collected, so that the user sees it
+ * happen.
  */
 function awaitsMin({ trace, snapshot }: Position, at: number, since: number): boolean {
   const { min } = getStanding({ trace }, at);

@@ -15,14 +15,18 @@ export interface MinMove {
   readonly server: Address;
   readonly eventIndex: number;
   readonly time: Micros;
-  /** The highest Min of any server just before this server raised its Min. */
+  /**
+   * The highest garbage-collection point (Min) of any server just before this server raised its
+   * own.
+   */
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * Returns the first change that takes Min past several slots at once. Two messages that arrive at
- * the same instant may each raise Min by a single slot, so simultaneous changes count together.
+ * Returns the first change that takes the garbage-collection point (Min) past several slots at
+ * once. Two messages that arrive at the same instant may each raise Min by a single slot, so
+ * simultaneous changes count together.
  */
 export function findMinLeap(moves: readonly MinMove[]): MinMove | undefined {
   return moves.find((move) => {
@@ -32,8 +36,9 @@ export function findMinLeap(moves: readonly MinMove[]): MinMove | undefined {
 }
 
 /**
- * Looks between the events `first` and `last` for a jump of Min over several slots that follows a
- * server being behind. If the server whose Min jumped raises it again, returns its last change.
+ * Looks between the events `first` and `last` for a server that garbage-collects several slots at
+ * once after some server has been lagging. Returns that server's last garbage collection in the
+ * range, or undefined if there is no such server.
  */
 export function findLeapAfterLag(
   source: RunSource,

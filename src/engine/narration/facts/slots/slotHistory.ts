@@ -63,8 +63,9 @@ export interface CatchUpEntry {
   readonly kind: 'catchUp';
   readonly decisions: DecisionEvent[];
   /**
-   * The value that the server unsuccessfully proposed in each of the slots that it learned late, if
-   * any. Those failed rounds are how it learned the decisions.
+   * The value that the lagging server proposed without success in every slot of this catch-up, or
+   * undefined if there is no such value. The server learned the decisions through those failed
+   * rounds.
    */
   lostValue: Value | undefined;
 }
@@ -89,8 +90,9 @@ export interface UnfinishedEntry {
    */
   hasSucceeded?: boolean;
   /**
-   * The event at which the proposal's value was chosen. It is set only on the second timeline
-   * column that an interrupted proposal gets if its value is chosen after its first column ends.
+   * The event at which the proposal's value was chosen. If that happens after the interrupted
+   * proposal's timeline column has ended, the proposal gets a second column. Only that second
+   * column has this field.
    */
   readonly chosenAt?: number;
 }

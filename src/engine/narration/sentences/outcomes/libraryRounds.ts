@@ -17,9 +17,10 @@ import type { OutcomeScope } from '../../facts/focus/outcomeScope.ts';
 import { hasOrHave, type Sentence } from './names.ts';
 
 /**
- * Returns a sentence that says how the round begun by the latest call of Start affected the calling
- * server's Min. It applies once the user has called Done on some server. Done values travel only on
- * a round's messages, so a round is when Min can move.
+ * Returns a sentence that says whether the round begun by the latest call of Start raised the
+ * calling server's garbage-collection point (Min). It applies once the user has called Done on some
+ * server to release instances. Other servers hear of that call only through a round's messages, so
+ * Min can rise during a round.
  */
 export function describeMinAfterStart(scope: OutcomeScope): Sentence {
   const { snapshot, records, decisions, hasBug, run } = scope;

@@ -14,9 +14,9 @@ import { nameMessage } from '../faultWords.ts';
 import type { Sentence } from './names.ts';
 
 /**
- * In a puzzle whose goal is about a server's Min, returns a sentence that says which message raised
- * that Min, or else why it is not higher. Returns null while that server is down or a client is
- * waiting, because those are more important to report.
+ * In a puzzle whose goal is about a server's garbage-collection point (Min), returns a sentence
+ * that says which message raised that Min, or else why it is not higher. Returns null while that
+ * server is down or a client is waiting, because those are more important to report.
  */
 export function describeMinGoal(scope: OutcomeScope): Sentence {
   const { snapshot, run, trace, eventIndex, hasBug } = scope;

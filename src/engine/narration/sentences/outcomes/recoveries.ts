@@ -158,8 +158,8 @@ export function describeRivalLeaders({ snapshot }: OutcomeScope): Sentence {
 
 /**
  * Returns the closing-caption sentence on how a server caught up after the user brought it back.
- * Returns null if the server missed only one slot and that slot was first decided in the part of
- * the run that the caption covers, because a sentence about that decision says more.
+ * Returns null if the server missed only one slot and the caption also covers that slot's first
+ * decision, which is then the more informative thing to report.
  */
 export function describeReturn(scope: OutcomeScope): Sentence {
   const { actions, decisions } = scope;

@@ -32,7 +32,7 @@ export function createPlayer(store: StoreApi<SessionState>): Player {
 
   /**
    * Returns the playback policy in force. While *Keep sending* is on, the default policy replaces
-   * the screen's own, so that it behaves the same on every screen.
+   * the screen's own, so that *Keep sending* behaves the same on every screen.
    */
   const getPolicy = (): PlaybackPolicy =>
     store.getState().keepsSending ? DEFAULT_POLICY : screenPolicy;

@@ -8,8 +8,8 @@ import { createReader } from './readingTime.ts';
 export interface Way {
   readonly steps: readonly BranchStep[];
   /**
-   * Whether the current caption remains after these events. If so, playback need not stretch them
-   * until the caption has been read.
+   * Whether the current caption remains after these events. If so, playback need not slow them down
+   * to leave time for reading it.
    */
   readonly keepsCaption?: boolean;
   /**

@@ -51,8 +51,9 @@ export function waitsForReader(
 
 /**
  * Returns the playback speed that the user perceives, or 0 while the clock is stopped. Diagrams use
- * it to decide whether their motion is slow enough to follow. A bug's demonstration has a higher
- * nominal speed, but its captions slow it to the sandbox's default.
+ * it to decide whether their motion is slow enough to follow. It can be lower than the speed
+ * setting: a bug's demonstration has a high setting, but waiting for its captions slows it to the
+ * sandbox's default.
  */
 export function getApparentSpeed(state: SessionState): number {
   const { player, speed } = state;
