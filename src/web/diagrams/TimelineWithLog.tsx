@@ -18,8 +18,8 @@ interface TimelineWithLogProps {
   readonly serverCount: number;
   readonly log: LogMeasures;
   /**
-   * The space that the timeline needs around its lanes. The default is the little that a slide's
-   * timeline needs.
+   * The space that the timeline needs around its lanes. The default is the small amount that suits
+   * a slide's timeline.
    */
   readonly room?: TimelineRoom;
   renderTimeline(rows: SharedRows): ReactNode;

@@ -7,8 +7,8 @@ export const PANEL_GAP = 0.5;
 export const PANEL_RADIUS = 0.7;
 
 /**
- * The usual width of the legend under the timeline, in em. The note under the log may use the rest
- * of the legend's line.
+ * The usual width of the legend under the timeline, in em. The text under the log shares the
+ * legend's line, and may use the rest of it.
  */
 export const USUAL_KEY_WIDTH = 37;
 export const SLIDE_KEY_WIDTH = 8;

@@ -61,8 +61,8 @@ export function TimelinePreview({ draft, preview }: PreviewProps): ReactNode {
 
 /**
  * Returns a session that is positioned at the slide or question being edited, and that knows the
- * draft's slides. A slide's timeline begins at the previous slide, and the page's own session knows
- * only the slides in the scenario's script.
+ * draft's slides. The preview needs those, because a slide's timeline begins at the previous slide.
+ * The page's own session knows only the slides in the scenario's script.
  */
 function useSessionAtStop(
   { lesson: slides, slide }: Draft,

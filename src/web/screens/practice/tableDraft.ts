@@ -6,9 +6,9 @@ import { createStoredText } from '../../services/storage.ts';
 export const { read: loadDraft, write: saveDraft } = createStoredText('practiceTable');
 
 /**
- * Returns the text to put in a link for a table of votes that the user typed. This is the table's
- * short canonical form, unless parsing failed or produced notes for the user, which the short form
- * would lose.
+ * Returns the text to put in a link for a table of votes that the user typed. This is normally the
+ * table's short canonical form. If parsing failed or produced remarks for the user, it is the text
+ * as typed, because the short form would lose them.
  */
 export function toLinkText(text: string): string {
   const reading = readTable(text);

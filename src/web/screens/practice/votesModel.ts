@@ -14,8 +14,8 @@ import { majoritySize } from '#protocols/shared/quorum';
 import type { VoteCell, VotesModel, VoteValue } from '../../diagrams/votes/types.ts';
 
 /**
- * The highest ballot up to which every ballot gets a row. If the diagram has a higher ballot,
- * unused ballots get no row.
+ * The diagram has a row for every ballot number, even an unused one, as long as its highest ballot
+ * is at most this. Otherwise only the used ballots get rows.
  */
 const MAX_CONSECUTIVE_ROWS = 7;
 const MIN_ROWS = 3;
@@ -44,7 +44,7 @@ export interface VotesOptions {
   readonly attempt?: Attempt | undefined;
   /**
    * Called when the user clicks a cell. If it is given, the active ballot's cells become buttons.
-   * With no active ballot, the cells that hold votes do.
+   * If there is no active ballot, the cells that hold votes become buttons instead.
    */
   readonly onPick?: ((acceptor: number, ballot: number) => void) | undefined;
   /**

@@ -15,9 +15,10 @@ const ANSWER_MARGIN = 0.75;
 const OPTION_PADDING = 8;
 
 /**
- * For wide and tall screens: how many characters fit on a line of a caption and of an answer, and
- * the limits of the heading's height in em. The minimum fits a "What if…" caption. Beyond the
- * maximum, the text shrinks so that the diagrams do not have to.
+ * The measurements that size the area above a slide's diagrams, for wide and for tall screens.
+ * `caption` and `answer` are the numbers of characters that fit on a line. `min` and `max` limit
+ * the area's height, in em. The minimum fits a "What if…" caption. Beyond the maximum, the text
+ * shrinks so that the diagrams do not have to.
  */
 const SCREENS = {
   wide: { caption: 74, answer: 120, min: 3 * CAPTION_LINE, max: 6.2 },

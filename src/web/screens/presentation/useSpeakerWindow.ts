@@ -11,8 +11,8 @@ import type { SpeakerWindowHandle } from './lecture/speaker/useSpeakerSync.ts';
  */
 const PAIR_ID_KEY = 'speaker';
 /**
- * The storage key that is set while the speaker window is open, so that a reload does not show the
- * notes to the audience.
+ * The storage key that is set while the speaker window is open. It tells a reloaded presentation to
+ * keep the speaker notes hidden from the audience.
  */
 const CONNECTED_KEY = 'speaker.connected';
 

@@ -27,8 +27,8 @@ export interface Extent {
 }
 
 /**
- * A section of the playback slider's track. It starts at a request, includes the requests that
- * overlap it, and ends at the next request that does not.
+ * A section of the playback slider's track that covers a group of overlapping requests. It starts
+ * at the group's first request, and ends where the next group begins.
  */
 export interface Segment extends Extent {
   readonly requests: readonly TracedRequest[];

@@ -328,9 +328,9 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
 }
 
 /**
- * Whether the labels name several values that were sent in the same event as this message. The
- * labels then keep all their values, because a value travelling on one arrow could be misread as
- * belonging to the slot in another arrow's label.
+ * Whether the labels of a batch of messages show several values. The batch is the messages of this
+ * kind that were sent in the same event as this one. Such labels keep all their values, because a
+ * value travelling on one arrow could be misread as belonging to the slot in another arrow's label.
  */
 function areValuesListed({ journey }: Route, labels: readonly PlacedLabel[]): boolean {
   const values = labels

@@ -23,9 +23,10 @@ export function listGoalValues(condition: Condition): readonly Value[] {
 }
 
 /**
- * Ensures that the timeline names each value of a puzzle's goal that is never decided, by giving
- * one of its labels top priority. This is the label of its first accept, or else its first note.
- * The log already shows the decided values.
+ * Ensures that the timeline names each value that a puzzle's goal mentions but that is never
+ * decided. It gives top priority to the label of the value's first accept, or else to the first
+ * label on a lane that names the value. Decided values need no such label, because the log shows
+ * them.
  */
 export function keepGoalValues(model: TimelineModel, source: TimelineSource): TimelineModel {
   const { scenario, trace, futureTrace } = source;

@@ -12,8 +12,8 @@ import { describeDecision } from './arrows/stateChanges.ts';
 import type { TimelineSource } from './arrows/timelineSource.ts';
 
 /**
- * Adds a puzzle's own notes to the `usual` ones, up to the event `lastStep`. They show values that
- * a follower refused, and what a bug has done.
+ * Adds a puzzle's own labels to the `usual` ones on the servers' lanes, up to the event `lastStep`.
+ * The added labels show values that a follower refused, and what a bug has done.
  */
 export function addPuzzleNotes(
   source: TimelineSource,
@@ -46,8 +46,8 @@ function createNote(
 }
 
 /**
- * Returns a note for each value that the script gave to a follower, which ignored it. No message
- * carries such a value, although the puzzle's goal may name it.
+ * Returns a label on a follower's lane for each value that the script gave to that follower, which
+ * ignored it. No arrow would show such a value, although the puzzle's goal may name it.
  */
 function noteRefusedValues(source: TimelineSource): readonly TimelineNote[] {
   return source.trace.notables.flatMap(({ kind, eventIndex }) => {
@@ -61,8 +61,8 @@ function noteRefusedValues(source: TimelineSource): readonly TimelineNote[] {
 }
 
 /**
- * Returns a note for each event that broke a protocol rule. If one event broke several rules, the
- * note describes the first.
+ * Returns a label on the server's lane for each event that broke a protocol rule. If one event
+ * broke several rules, the label describes the first.
  */
 function noteBrokenRules(source: TimelineSource): readonly TimelineNote[] {
   const broken = source.snapshot.violations.filter(({ kind }) => kind === 'rule');
@@ -72,7 +72,7 @@ function noteBrokenRules(source: TimelineSource): readonly TimelineNote[] {
 }
 
 /**
- * Returns the lines of a note that says what a server did wrong, such as "vote lost". Returns none
+ * Returns the lines of a label that says what a server did wrong, such as "vote lost". Returns none
  * if the messages that the server sent already show it.
  */
 function describeBrokenRule(

@@ -15,9 +15,9 @@ import { addPuzzleNotes } from './puzzleNotes.ts';
 
 /**
  * Whether the scenario's timeline shows the whole run at once, instead of being divided into
- * rounds. This applies to a puzzle without clients, and to one that asks for it. The player of such
- * a puzzle clicks messages of two rival rounds, and the usual view would squeeze the first round
- * and leave the loser's pale and unlabelled.
+ * rounds. This applies to a puzzle that has no clients or that sets `growingTimeline`. Its player
+ * has to click messages of two rival rounds. The usual view would squeeze the first round, and draw
+ * the losing round's messages pale and without labels.
  */
 export const isDrawnWhole = (scenario: Scenario): boolean =>
   isPuzzle(scenario) &&

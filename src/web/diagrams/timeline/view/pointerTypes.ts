@@ -51,8 +51,8 @@ export interface Plot {
 
 /**
  * What the next click will act on. For a mouse it is a position, because the diagram may change
- * under the pointer. For a tap or the keyboard it is a fixed target, because nothing hovers over
- * the diagram.
+ * under the pointer. A tap or the keyboard has no hovering pointer, so it keeps the target that it
+ * selected.
  */
 export type Aim =
   | { readonly by: 'mouse'; readonly at: Pointer }

@@ -94,9 +94,9 @@ export function buildSlotVotesModel(votes: SlotVotes, options: SlotVotesOptions)
 }
 
 /**
- * Selects `count` ballots to show, in their original order. It prefers the active ballot and the
- * one whose vote it adopts, then the first that chose a value, then those that proposed one, and
- * otherwise later ballots.
+ * Selects `count` ballots to show, in their original order. The active ballot and the ballot whose
+ * vote it adopts have the highest priority. Next comes the first ballot that chose a value, and
+ * then the ballots that proposed one. Later ballots win ties.
  */
 function selectBallots(
   ballots: readonly SlotBallot[],

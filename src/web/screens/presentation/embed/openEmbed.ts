@@ -36,8 +36,9 @@ export async function openEmbed(page: PageSession, range: string | null): Promis
 
 /**
  * Returns the slides that an embed should show, or an error message if the range in `text` is
- * invalid. Without a range it returns all slides, unless the embed names one of a course lesson's
- * later scenarios, such as its exercise. Then it returns only that scenario's slides.
+ * invalid. Without a range it normally returns all slides. However, a course lesson can consist of
+ * several scenarios. If the embed names a later one, such as the lesson's exercise, only that
+ * scenario's slides are returned.
  */
 function selectSlides(
   { order, store }: PageSession,

@@ -15,8 +15,8 @@ const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown'];
 
 /**
  * Loads the lecturer's tools: the slide overview, the handout and the speaker window. They are
- * downloaded on the user's first input, because the browser's Print command cannot wait for a
- * download.
+ * downloaded ahead of use, on the user's first input, because the browser's Print command needs the
+ * handout and cannot wait for a download.
  */
 export function LectureTools({ presentation, speaker }: LectureToolsProps): ReactNode {
   const { reportError, openForm } = usePageSession();

@@ -12,8 +12,8 @@ interface LessonHeaderToolsProps {
 }
 
 /**
- * A lesson's tools in the page header. *Large slides* comes last, so that it stays under the
- * pointer when pressing it moves the other tools to the bar below the slide.
+ * A lesson's tools in the page header. Pressing *Large slides* moves the other tools to the bar
+ * below the slide. That button therefore comes last, so that it stays under the pointer.
  */
 export function LessonHeaderTools({ presentation }: LessonHeaderToolsProps): ReactNode {
   const { layout, hasReader, toggleLargeSlides } = useSlideMode();

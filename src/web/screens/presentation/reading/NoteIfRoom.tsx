@@ -5,9 +5,9 @@ import { useReaderNote } from './useReaderNote.tsx';
 import './noteIfRoom.css';
 
 /**
- * Shows the slide's note to a self-study reader whose window is too small for the reading layout.
- * The note uses only the space left over below the caption, so the diagram keeps its size. If it
- * does not fit, it is hidden and the *Why?* button opens it.
+ * Shows the slide's explanatory note to a self-study reader whose window is too small for the
+ * self-study layout. The note uses only the space left over below the caption, so the diagram keeps
+ * its size. A note that does not fit is hidden, and the *Why?* button opens it.
  */
 export function NoteIfRoom(): ReactNode {
   const { layout, hasReader } = useSlideMode();

@@ -6,8 +6,9 @@ import { useSlideQuestions } from '../hooks/useSlideQuestions.ts';
 import { useReaderNote } from './useReaderNote.tsx';
 
 /**
- * The *Why?* button, for screens that are too small to show the slide's note. It opens the note in
- * a dialog. If the user skipped a question, the dialog first explains that question's answer.
+ * The *Why?* button, for screens that are too small to show the slide's explanatory note. It opens
+ * the note in a dialog. If the user skipped a question, the dialog first explains that question's
+ * answer.
  */
 export function WhyButton({ className }: { readonly className: string }): ReactNode {
   const note = useReaderNote();

@@ -4,8 +4,8 @@ import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
 
 /**
  * The *Back to the result* button in a puzzle. It returns to the result after the user has jumped
- * to an earlier moment, panned the timeline or switched views. It replaces the separate buttons for
- * those, which a puzzle does not show.
+ * to an earlier moment, panned the timeline or switched views. The sandbox has a separate button to
+ * undo each of these, but a puzzle shows only this one.
  */
 export function BackToResultButton(): ReactNode {
   const { showResult } = useSessionPart('puzzlePlayer');

@@ -22,9 +22,10 @@ interface TraceLogProps {
 }
 
 /**
- * Shows what each peer had promised, accepted and decided at the selected line of an imported log.
- * The log may leave out events, so an empty cell is never labelled a hole. It records neither Done
- * nor Min, so each row only marks the end of the slots that its peer has deleted.
+ * Shows what each peer had promised, accepted and decided at the selected line of an imported log
+ * file. The file may leave out events, so an empty cell is never labelled a hole. The file also
+ * lacks the garbage-collection counters Done and Min, so each row only marks the end of the slots
+ * that its peer has deleted.
  */
 export function TraceLog({ index, names, selectedStep }: TraceLogProps) {
   const { trace, slots, bySlot } = index;

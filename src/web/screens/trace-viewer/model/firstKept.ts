@@ -33,8 +33,8 @@ const byStep = bisector(({ step }: Change) => step);
 
 /**
  * Returns a function that gives the first slot that a peer still keeps at a step, as an index into
- * the trace's slots. A trace does not log Min, so this is inferred from the deletions. Returns null
- * if the trace has no deletions.
+ * the trace's slots. A trace does not log this garbage-collection point, so it is inferred from the
+ * deletions. Returns null if the trace has no deletions.
  */
 export function followFirstKept({
   trace,

@@ -69,8 +69,8 @@ function countCommonCharacters([first = '', ...others]: readonly string[]): numb
 }
 
 /**
- * Matches a value that can be shown as it is: one that is short enough for a chip, and has no
- * whitespace that the page would hide.
+ * Matches a value that can be shown as it is: one that is short enough for the coloured box around
+ * a value, and has no whitespace that the page would hide.
  */
 const READABLE_VALUE = /^(?=.{1,12}$)\S+( \S+)*$/;
 

@@ -34,8 +34,9 @@ export interface Room {
   readonly zoom: number;
   readonly maxStretch: number;
   /**
-   * Whether other rounds are drawn beside this one, so that `width` is only what they leave. A
-   * small width then does not switch the labels to the narrow form that is meant for phones.
+   * Whether other rounds are drawn beside this one and have taken part of the width. A small
+   * `width` then does not mean a small screen, so the labels do not switch to the narrow form that
+   * is meant for phones.
    */
   readonly isBesideBands?: boolean;
 }
@@ -56,8 +57,8 @@ interface Choice {
 }
 
 /**
- * The fraction of the width that is kept for earlier events, which precede the ones in focus (those
- * that must stay visible). Labels wrap to two rows if the earlier events would otherwise get less.
+ * The fraction of the width that is kept for earlier events, to the left of the recent ones that
+ * must stay visible. Labels wrap to two rows if the earlier events would otherwise get less.
  */
 const PAST_SHARE = 0.3;
 /**

@@ -56,8 +56,8 @@ export interface Packing {
   readonly xs: ReadonlyMap<number, number>;
   readonly labels: readonly PlacedLabel[];
   /**
-   * The labels that overlap an arrow, each with the arrow that it covers. Overlapping a pale arrow
-   * counts only for a message's label.
+   * The labels that overlap an arrow, each with the arrow that it covers. Only a message's label is
+   * listed for covering a pale (unimportant) arrow.
    */
   readonly covering: readonly (Pick<PlacedLabel, 'request' | 'box'> & { covered: TimelineArrow })[];
   /** The x position of the last step. */
@@ -67,8 +67,8 @@ export interface Packing {
 }
 
 /**
- * Of two timers on the same lane, the longer one must get a proportionally wider bar, but only up
- * to this ratio of widths.
+ * The limit on how much wider one timer's bar must be than another's on the same lane. A longer
+ * timer gets a proportionally wider bar, up to this factor.
  */
 const MAX_WAIT_RATIO = 1.6;
 
@@ -149,14 +149,14 @@ interface StepContent {
    */
   readonly measured: LabelRequest[];
   /**
-   * The ids of the lanes (server or client rows) on which an arrow begins or ends, or a note is
-   * written, at this step.
+   * The ids of the lanes (server or client rows) on which an arrow begins or ends, or a change of
+   * state is labelled, at this step.
    */
   readonly touched: number[];
   readonly gapShare: number;
   /**
-   * Extra width to leave free before this step, in em. It keeps a short outage visible before a
-   * restart.
+   * Extra width to leave free before this step, in em. It is set if a server restarts at this step,
+   * so that even a short downtime is visible.
    */
   readonly minLead: number;
   readonly minSpans: readonly MinSpan[];

@@ -240,8 +240,8 @@ const getCrossBox = ({ x2, y2 }: PlacedArrow): Box => ({
 
 /**
  * Returns the label request with its candidate positions moved left, so that they end before the x
- * position `edge`. Only notes and labels at an end of their arrow are moved, because they can slide
- * along their lane.
+ * position `edge`. It moves only the positions that can slide along a lane: those of a state
+ * change's label, and those at an end of an arrow.
  */
 function endBefore(edge: number, request: LabelRequest): LabelRequest {
   const margin = request.note ? TEXT_MARGIN / 2 : BAND_GAP;

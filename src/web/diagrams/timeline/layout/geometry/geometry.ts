@@ -21,7 +21,7 @@ export const AXIS_HEIGHT = 1.25;
 /** The distance between two clients' lanes, which fits one line of text. */
 const CLIENT_GAP = 1.75;
 const MAX_LANE_GAP = 10;
-/** The height reserved for a note above the timeline's first lane and below its last, in em. */
+/** The height reserved for a label above the timeline's first lane and below its last, in em. */
 export const LANE_MARGIN = 1.75;
 /**
  * The minimum height below the timeline's last lane, in em. It fits a message's label, which covers

@@ -2,9 +2,9 @@ import { clamp } from '#lib/geometry';
 import type { Journey } from '../../types/marks.ts';
 
 /**
- * One half of a hop. A hop is the part of an animated transition that covers the events after
- * `from` up to `to`. In the `arriving` half, the messages in flight travel to their receivers. In
- * the `leaving` half, the effects appear and new messages are sent.
+ * One part of an animated transition, which covers the events after `from` up to `to`. Each such
+ * range of events is played in two parts. In the `arriving` part, the messages in flight travel to
+ * their receivers. In the `leaving` part, the effects appear and new messages are sent.
  */
 export interface Hop {
   readonly kind: 'arriving' | 'leaving';

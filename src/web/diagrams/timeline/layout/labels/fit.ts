@@ -13,8 +13,8 @@ export interface Fit {
   readonly model: TimelineModel;
   readonly requests: readonly LabelRequest[];
   /**
-   * The labels for which space was reserved when the events were spread along the axis, with those
-   * positions.
+   * The labels for which space was reserved when the events were spread along the axis. Each has
+   * the position that was reserved for it.
    */
   readonly reserved: readonly PlacedLabel[];
   readonly xOf: StepScale;

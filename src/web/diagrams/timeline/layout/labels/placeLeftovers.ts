@@ -21,8 +21,8 @@ import {
 const SHIFTS = cross([0, 0.7, -0.7, 1.4, -1.4, 2.2, -2.2], [0, 0.55, -0.55]);
 
 /**
- * The x and y offsets, in em, to try for a note that found no position. Unlike other labels, a note
- * may also move a whole row up or down.
+ * The x and y offsets, in em, to try for a state change's label that found no position. Unlike
+ * other labels, it may also move a whole row up or down.
  */
 const NOTE_SHIFTS = [...SHIFTS, ...cross([0], [1.45, -1.45])];
 

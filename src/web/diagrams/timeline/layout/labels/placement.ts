@@ -78,9 +78,10 @@ export const placeArrow = (
 };
 
 /**
- * Returns the free position of a label that has the lowest cost, which mainly counts the arrows
- * that it covers. Returns null if no position is free, or if all cost `limit` or more. A layout
- * calls this hundreds of times, so it rejects each candidate as early as it can.
+ * Returns the best free position for a label, which is the one with the lowest cost. The cost
+ * mainly counts the arrows that the label covers. Returns null if no position is free, or if all
+ * cost `limit` or more. A layout calls this hundreds of times, so it rejects each candidate as
+ * early as it can.
  */
 export function findPosition(
   request: LabelRequest,
@@ -238,9 +239,12 @@ function getRivals(
 interface Neighbours {
   /** The arrows that the label describes: all the copies of a broadcast, or all the replies to it. */
   readonly own: readonly PlacedArrow[];
-  /** The arrows in focus that have a different text. */
+  /**
+   * The nearby arrows whose text differs from the label's, except pale (unimportant) ones. The
+   * label should not seem to describe them.
+   */
   readonly rivals: readonly PlacedArrow[];
-  /** The rivals that are not among `own`. */
+  /** The arrows in `rivals` that are not also in `own`. */
   readonly others: readonly PlacedArrow[];
 }
 

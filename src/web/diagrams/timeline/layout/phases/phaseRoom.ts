@@ -33,8 +33,8 @@ const OTHER_ARROWS = 3.5;
 /** The width of a decision's arrow, relative to a phase's arrow. It has to fit only the word "Learn". */
 const DECISION_SHARE = 0.7;
 /**
- * The minimum distance between lanes, in em, at which the arrows of the phases get equal widths.
- * When the lanes are closer, the labels need the width that this would take.
+ * The minimum distance between lanes, in em, at which the arrows of the Paxos phases get equal
+ * widths. Making them equal takes extra width, which the labels need when the lanes are closer.
  */
 const MIN_GAP_FOR_EVEN_WIDTHS = 3;
 const HEADING_SHIFTS = [0.35, -0.6, 1, -1.5, 1.8];

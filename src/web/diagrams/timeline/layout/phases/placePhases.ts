@@ -251,8 +251,8 @@ export function placePhases(
 }
 
 /**
- * If this note says that a value is chosen, returns the phase whose majority was completed at the
- * note's event.
+ * If this label on a server's lane says that a value is chosen, returns the phase whose majority
+ * was completed at that event. Otherwise it returns undefined.
  */
 export const findChoosingPhase = (
   note: TimelineNote,

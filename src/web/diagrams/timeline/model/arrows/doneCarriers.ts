@@ -10,14 +10,16 @@ import { describeMessage } from '#protocols/registry/presenters';
 import type { TimelineSource } from './timelineSource.ts';
 
 /**
- * The maximum number of earlier messages to search for the Done values that a server has received.
+ * The maximum number of earlier messages to search for Done values, by which servers report the
+ * highest slot that they have applied.
  */
 const MAX_EARLIER_MESSAGES = 200;
 
 /**
- * Returns the messages whose labels should show the Done value that they carried, by id. These are
- * the messages that the caption cites for Min, or else the one that last advanced the proposer's
- * Min in this round.
+ * Returns, by id, the messages whose labels should show the Done value (a server's highest applied
+ * slot) that they carried. These values advance Min, the point below which slots are forgotten. The
+ * result has the messages that the caption cites to explain Min, or else the one that last advanced
+ * the proposer's Min in this round.
  * @param focus the ids of the round's messages
  */
 export function findDoneCarriers(
@@ -57,8 +59,9 @@ function findProposersMove(source: TimelineSource, focus: ReadonlySet<number>): 
 }
 
 /**
- * In a puzzle about Min, returns the ids of the messages that carry a Done value. All of them are
- * drawn, because any one may defeat the player's plan.
+ * In a puzzle about garbage collection, returns the ids of the messages that carry a Done value (a
+ * server's highest applied slot). All of them are drawn, because any one may defeat the player's
+ * plan.
  */
 export function listGoalCarriers({
   scenario,
@@ -72,8 +75,9 @@ export function listGoalCarriers({
 }
 
 /**
- * Returns the Done value that a dropped message carried, or null if its receiver had already
- * learned that value from an earlier message.
+ * Returns the Done value (a server's highest applied slot) that a dropped message carried. Returns
+ * null if it carried none, or if its receiver had already learned that value from an earlier
+ * message.
  */
 export function findLostDone({ trace }: TimelineSource, dropped: TracedMessage): number | null {
   const readOwn = ({ message }: TracedMessage): number => describeMessage(message).done ?? -1;

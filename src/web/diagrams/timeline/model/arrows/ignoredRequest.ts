@@ -5,8 +5,9 @@ import type { TimelineArrow, TimelineNote } from '../../types/marks.ts';
 import type { TimelineSource } from './timelineSource.ts';
 
 /**
- * Returns the note "ignored: not the leader" for a client's request of which no copy has reached a
- * leader. Followers ignore every request, so other cases need no note. One note covers all retries.
+ * Returns the label "ignored: not the leader" for a client's request that has reached only
+ * followers. One label covers all retries. A request that also reached a leader needs no label,
+ * because it is normal for the followers to ignore their copies.
  */
 export function noteIgnoredRequest(
   { records, trace }: TimelineSource,

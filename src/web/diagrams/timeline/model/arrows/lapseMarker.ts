@@ -9,9 +9,8 @@ import type { TimelineSource } from './timelineSource.ts';
 
 /**
  * Returns the timeline's violation markers. Once the run has a wrong outcome, such as two chosen
- * values, the only broken rule that is still marked is the lapse (the event that we blame for that
- * outcome). Another broken rule would be mistaken for the cause, although it may have been
- * harmless.
+ * values, it keeps only the markers of wrong outcomes and marks the one event that is blamed. Any
+ * other broken rule would be mistaken for the cause, although it may have been harmless.
  */
 export function markLapse(
   source: TimelineSource,

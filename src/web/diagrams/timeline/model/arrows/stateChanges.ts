@@ -68,8 +68,8 @@ const MAX_NAMED_HOLES = 20;
 const MAX_NAMED_VALUES = 2;
 
 /**
- * Returns the lines of a note that describes what one event changed at a server, in the order of
- * the changes. It omits what an arrow beside the note already says.
+ * Returns the lines of text that describe what one event changed at a server, in the order of the
+ * changes. It omits what the label of an adjacent arrow already says.
  * @param onlySlot if not null, changes to other slots are omitted
  */
 export function describeStateChanges(
@@ -237,9 +237,10 @@ export function describeDecision({ rule, because }: Explanation, appliedTerm: st
 }
 
 /**
- * Returns the note line for a server's progress in one event, such as "applied slot 4, Done 4, Min
- * 3". If the log is shown beside the timeline, the line mentions only Done, and what the style's
- * `applyingServer` applied.
+ * Returns a line of text about a server's progress in one event, such as "applied slot 4, Done 4,
+ * Min 3". Done is the highest slot that the server has finished with, and slots below Min are
+ * forgotten. If the log is shown beside the timeline, the line omits Min, and only the style's
+ * `applyingServer` says what it applied.
  */
 function describeProgress(
   { server, before, after }: ServerStep,

@@ -18,18 +18,18 @@ import { describeStateChanges, type NoteLine } from './stateChanges.ts';
 
 export interface NoteSource {
   readonly records: BranchRecords;
-  /** The indices of the events whose state changes get notes. */
+  /** The indices of the events whose state changes are labelled in the timeline. */
   readonly steps: readonly number[];
   readonly arrows: readonly TimelineArrow[];
   readonly notables: readonly NotableEvent[];
-  /** If not null, changes to other slots get no notes. */
+  /** If this is not null, only the state changes in this slot are labelled. */
   readonly slot: number | null;
   readonly focusStep: number;
 }
 
 /**
- * The maximum number of events whose state changes get notes. It is limited because describing an
- * event may require replaying it.
+ * The maximum number of events whose state changes are labelled in the timeline. It is limited
+ * because describing an event may require replaying it.
  */
 export const MAX_DESCRIBED_STEPS = 200;
 
@@ -44,8 +44,8 @@ const IMPORTANCE: Readonly<Record<NoteKind, Importance>> = {
 };
 
 /**
- * Returns the notes that say what happened at the servers. Before `focusStep`, only faults,
- * repairs, new leaders and chosen values get a note.
+ * Returns the labels on the servers' lanes that say what happened at each server. Before
+ * `focusStep`, only faults, repairs, new leaders and chosen values are labelled.
  */
 export function getNotes(
   { records, steps, arrows, notables, slot, focusStep }: NoteSource,
@@ -135,8 +135,8 @@ function isEmptyRestart({ kind, eventIndex }: NotableEvent, records: BranchRecor
 }
 
 /**
- * Returns the note line for an event that a change of slot state does not reveal, such as a crash,
- * a new leader or a retry.
+ * Returns the text to write on a server's lane for an event that no change of slot state reveals,
+ * such as a crash, a new leader or a retry.
  */
 export function describeNotable({
   kind,

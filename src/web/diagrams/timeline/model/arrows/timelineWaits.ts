@@ -29,9 +29,9 @@ interface WaitWindow {
 /** The maximum number of timers or messages that a search examines. */
 const MAX_SCANNED = 400;
 /**
- * How many steps after the current event a running timer's bar ends. This is after the steps of the
- * messages in flight. It is fractional, because a whole step would be mistaken for a later event
- * when the layout is planned ahead.
+ * The number of steps by which a running timer's bar extends beyond the current event, so that it
+ * ends after the arrows of the messages in flight. It is fractional, because a whole step would be
+ * mistaken for a later event when the layout is planned ahead.
  */
 const RUNNING_STEP_OFFSET = 2.6;
 

@@ -7,9 +7,9 @@ import type { Label, TallyDot, TimelinePhase } from '../../types/marks.ts';
 import type { TimelineSource } from '../arrows/timelineSource.ts';
 
 /**
- * If a bug made the leader count a vote that was never cast, returns the phase with the leader's
- * own vote count. The count normally shows the real votes, which would hide the mistake that the
- * caption describes.
+ * If a bug made the leader count a vote that was never cast, returns the phase with the votes as
+ * the leader counted them. The timeline normally shows the real votes, which would hide the mistake
+ * that the caption describes.
  */
 export function withLeadersCount(
   { trace, snapshot, eventIndex }: TimelineSource,

@@ -16,7 +16,8 @@ import { createLaneNote } from './laneMarks.ts';
 const hasMin = ({ snapshot }: ColumnSource): boolean => !getProtocol(snapshot.protocol).hasLeader;
 
 /**
- * Returns the note "Min waits for …" if some server keeps Min from advancing.
+ * Returns the label "Min waits for …" if some server holds back Min, the point below which slots
+ * are forgotten.
  * @param band the last of a series of rounds that the timeline summarizes as one block
  */
 export function noteWaitingMin(source: ColumnSource, { subject }: Band): readonly TimelineNote[] {
@@ -28,8 +29,8 @@ export function noteWaitingMin(source: ColumnSource, { subject }: Band): readonl
 }
 
 /**
- * Returns the note "Min moves to …" if Min jumps several slots during this round, just after a
- * lagging server has caught up.
+ * Returns the label "Min moves to …" if Min, the point below which slots are forgotten, jumps
+ * several slots during this round, just after a lagging server has caught up.
  */
 export function noteLeapingMin(source: ColumnSource, band: Band): readonly TimelineNote[] {
   if (!hasMin(source)) return [];

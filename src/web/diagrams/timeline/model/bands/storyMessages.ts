@@ -34,8 +34,8 @@ export interface StoryMessages {
    */
   readonly countedTries: readonly Attempt[];
   /**
-   * Whether a message is not drawn, because it belongs to a repeated round that a note only counts,
-   * or to a loser of the run's first election.
+   * Whether a message is left out of the timeline. This applies to a repeated round that is
+   * summarized in a label such as "3 more tries", and to the losers of the run's first election.
    */
   isOmitted(message: TracedMessage): boolean;
   /** The prepares whose higher ballots caused the rejections that are drawn. */
@@ -127,9 +127,10 @@ export function isOfFirstLoser(source: TimelineSource, { message }: TracedMessag
 }
 
 /**
- * Returns the hopeless rounds that a note only counts: those of servers in a minority partition of
- * two or more. Each server's first round is excluded, as are rounds with their own section of the
- * timeline. Such servers answer each other for as long as the partition lasts.
+ * Returns the rounds that are summarized in a label such as "3 more tries" instead of being drawn.
+ * Two or more servers in a minority partition keep answering each other's hopeless rounds for as
+ * long as the partition lasts. The result has all those rounds, except each server's first and any
+ * that has its own section of the timeline.
  */
 function listCountedTries(
   source: TimelineSource,

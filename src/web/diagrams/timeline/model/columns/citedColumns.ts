@@ -4,8 +4,9 @@ import { listMessageIds } from './columnParts.ts';
 
 /**
  * Outlines the one column that the caption is about, or that caused a violation. It also sets the
- * order in which columns are hidden when space is short. The outlined column and those with a cited
- * message are hidden last, and those of the caption's slot and server just before them.
+ * order in which columns are hidden when space is short. Unrelated columns are hidden first, then
+ * those of the caption's slot and server, and last the outlined column and those with a cited
+ * message.
  * @param describedEvent the event that the caption describes. It determines the outlined column if
  *   it begins a column, or if no cited message is shown in one.
  */

@@ -70,9 +70,10 @@ const listDecidedCalls = ({ snapshot }: TimelineSource, { columns }: ColumnsMode
 
 /**
  * Returns the column under which the answer to a client's call is written. This is usually the
- * decision of its request. However, a server answers only once it knows all earlier slots, so it
- * may be the last decision that the server waited for. Returns undefined if the client is still
- * waiting, if a fault came in between, or if that column cannot show the answer.
+ * column in which the request was decided. A server answers only once it knows all earlier slots,
+ * so it may instead be the column of the last decision that the server waited for. Returns
+ * undefined if the client is still waiting, if a fault came in between, or if that column cannot
+ * show the answer.
  */
 function findAnswerColumn(
   { trace }: TimelineSource,

@@ -52,8 +52,8 @@ export function buildInstancesTimeline(
 
 interface ContestOptions extends Omit<BallotOptions, 'namesSlot'> {
   /**
-   * Whether to add what a slide leaves to its caption: the slot's name, the later slots that losing
-   * values moved to, preemptions and broken rules.
+   * Whether to show the details that a slide would explain in its caption instead: the slot's name,
+   * the later slots that losing values moved to, preemptions and broken rules.
    */
   readonly isWholeStory?: boolean;
   /**

@@ -115,8 +115,9 @@ function castsFirstVotes({ ballots, earlier }: Contest, { kind, ballot }: Ballot
 }
 
 /**
- * Whether a ballot got the value chosen, or cast the vote that the choosing ballot adopted. If
- * nothing is chosen yet, the latest ballot with a proposal takes the place of the choosing one.
+ * Whether a ballot determined the slot's value: either the value was chosen in it, or the ballot
+ * that got it chosen adopted a vote from it. If nothing is chosen yet, this holds for the ballot
+ * whose vote the latest proposal adopted.
  */
 function isDecisive({ ballots, choices: [choice] }: Contest, { ballot }: ContestBallot): boolean {
   const chooser = ballots.find((one) => choice && compareBallots(one.ballot, choice.ballot) === 0);

@@ -32,8 +32,8 @@ export function agrees({ kind }: BallotPhase, response: AcceptorResponse): boole
 }
 
 /**
- * Returns the highest ballot because of which one of these responses rejects the phase, or
- * undefined if none does.
+ * Returns the highest ballot that these responses give as the reason for rejecting the phase, or
+ * undefined if none of them gives one.
  */
 export function findHigherBallot(
   { ballot }: BallotPhase,

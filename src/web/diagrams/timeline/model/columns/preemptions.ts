@@ -91,9 +91,9 @@ function describeNews(
 }
 
 /**
- * Ends the thick line that marks a leader's lane after the column with the message that deposed the
- * leader. Later columns may have begun before that message arrived. The line extends into those
- * only if they show something that the leader did before it.
+ * Ends the thick line that marks a deposed leader's lane. The line normally ends just after the
+ * column with the message that deposed the leader. It extends into a later column only if that
+ * column shows something that the leader did before the message arrived.
  */
 function endReignAtCause(
   model: ColumnsModel,

@@ -45,9 +45,10 @@ interface Passage {
 }
 
 /**
- * Whether a message's sender crashed while the message was in flight, and nothing else happened
- * meanwhile that its arrival must be drawn after. The arrival can then stay in the column in which
- * the message was sent.
+ * Whether a message can be drawn as arriving in the column in which it was sent, although its
+ * sender crashed while it was in flight. This requires that the crash was the only fault, repair or
+ * election in that time, and that the receiver sent and received only routine messages such as
+ * heartbeats.
  */
 export function outlivesSender(source: RunSource, passage: Passage): boolean {
   const { from, to, sentAt, arrivedAt } = passage;

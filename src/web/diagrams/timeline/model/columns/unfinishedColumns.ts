@@ -99,7 +99,7 @@ interface Progress {
  */
 const PROGRESS = new WeakMap<ProposalEvent, Progress & { readonly seenIn: object | undefined }>();
 
-/** The contests that one build of the columns has looked up, by slot and event. */
+/** Caches each slot's competing ballots for one build of the columns, keyed by slot and event. */
 const CONTESTS = new WeakMap<ColumnSource, Map<string, Contest | null>>();
 
 /**
@@ -219,7 +219,8 @@ const listResponses = (phase: BallotPhase | undefined): readonly AcceptorRespons
   phase?.responses.filter(({ keptValue }) => keptValue === undefined) ?? [];
 
 /**
- * Whether a round whose column ends at another server's decision later got its value chosen too.
+ * Whether this round's column ends because another server decided the slot, although the round
+ * itself also got its value chosen.
  */
 const outlivesDecision = (
   { trace, snapshot }: ColumnSource,

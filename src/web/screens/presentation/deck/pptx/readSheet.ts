@@ -137,8 +137,8 @@ function readMarker({ parentElement: list }: Element): Paragraph['marker'] {
 const MIN_BOLD_WEIGHT = 600;
 
 /**
- * Converts a piece of text and its computed style to a .pptx text run. A value's chip colour
- * becomes the run's highlight colour.
+ * Converts a piece of text and its computed style to a .pptx text run. The colour of the box behind
+ * a Paxos value becomes the run's highlight colour.
  */
 function readRun(text: string, parent: Element): TextRun {
   const { fontSize, fontWeight, fontStyle, color } = getComputedStyle(parent);

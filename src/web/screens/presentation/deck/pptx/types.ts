@@ -13,8 +13,8 @@ export interface TextRun {
   readonly isCode: boolean;
   readonly colour: string;
   /**
-   * The text's highlight colour, which is the fill colour of a value's chip. It is null for other
-   * text.
+   * The text's highlight colour. For a Paxos value, this is the colour of the box that the app
+   * draws behind it. It is null for other text.
    */
   readonly highlight: string | null;
 }
