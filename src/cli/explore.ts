@@ -47,8 +47,8 @@ interface ResultLine {
   readonly tryFrom?: number;
   /**
    * The search bounds to suggest together with `tryFrom`, the suggested value of `--from`. They are
-   * set if the script itself violates safety, and are derived from the events that led to that
-   * violation.
+   * set if the scenario's own script violates safety, and are derived from the events that led to
+   * that violation.
    */
   readonly tryBounds?: SearchBounds;
   readonly bounds?: SearchBounds;
@@ -128,9 +128,10 @@ function explore(file: string, { from, ...given }: FlagValues): ResultLine {
 }
 
 /**
- * Returns a better value for `--from` after a search that proved nothing, for example because it
- * never triggered a bug. It looks for another event of the script, with the same bugs enabled, from
- * which a short search gives an informative result.
+ * Returns a better value for `--from`, the number of the script's events that are played before the
+ * search starts. It is called after a search that proved nothing, for example because it never
+ * triggered a bug. It looks for another starting point, with the same bugs enabled, from which a
+ * short search gives an informative result.
  */
 function findBetterStart(request: ExploreRequest, from: number): number | undefined {
   const { scenario, snapshot } = request;

@@ -59,9 +59,11 @@ export async function findBlackboardAttempts(
 }
 
 /**
- * Returns a student's user name and full name, read from Blackboard's receipt file. The prefix
- * `ASSIGNMENT_USER` is ambiguous, because both parts may contain underscores. Without a matching
- * receipt, the text after the last underscore is taken as the user name.
+ * Returns a student's user name and full name, read from the receipt that Blackboard writes for
+ * each submission. Without a matching receipt, the text after the last underscore of `prefix` is
+ * taken as the user name. That is only a guess, because both parts of the prefix may contain
+ * underscores.
+ * @param prefix the start of the student's file names, `ASSIGNMENT_USER`
  */
 async function identify(prefix: string, receipt: Entry | undefined): Promise<Identity> {
   const content = receipt && (await openEntry(receipt));

@@ -28,8 +28,8 @@ const isMostly = (cells: Cells, pattern: RegExp): boolean =>
 
 /**
  * Whether a row of a class list looks like its header row. It does if one of its cells is a known
- * header such as "Name", or is above a column of email addresses or times but is not an address or
- * time itself.
+ * header such as "Name". It also does if a cell is above a column of email addresses or times
+ * without being one itself.
  */
 export const looksLikeHeader = (cells: Cells, rowsBelow: readonly Cells[]): boolean =>
   cells.some((cell, column) => {

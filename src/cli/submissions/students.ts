@@ -120,11 +120,11 @@ function getCanvasOwner(entry: Entry): Owner | null {
 }
 
 /**
- * Whether the entries are an export from Canvas. Matching its name pattern is not enough, because
- * `hw_2_101_ann.txt` and `hw_2_102_bo.txt` match too but belong to two students. In a real export,
- * most entries match, no two student names share a user id, and there are several names. If there
- * is only one name, more evidence is needed: a `link.html` or `text.html` page, a `LATE_` marker,
- * or a long id and no two files of the same type.
+ * Whether the entries are an export from Canvas. Matching Canvas's file name pattern is not enough:
+ * `hw_2_101_ann.txt` and `hw_2_102_bo.txt` belong to two students, but would both be read as files
+ * of the student "hw". In a real export, most entries match, no two student names share a user id,
+ * and there are several names. If there is only one name, more evidence is needed: a `link.html` or
+ * `text.html` page, a `LATE_` marker, or a long id and no two files of the same type.
  */
 function isCanvasExport(entries: readonly Entry[]): boolean {
   const matches = entries.flatMap(({ name }) => {

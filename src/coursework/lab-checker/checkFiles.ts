@@ -81,9 +81,9 @@ export function checkFiles(
 }
 
 /**
- * Returns a DSLabs log file with its possibly damaged lines marked, in those runs that have a
- * violation. The file is then checked again, because a violation counts only if it remains without
- * those lines.
+ * Returns a DSLabs log file in which the lines that a debug print may have corrupted are marked.
+ * Only the lines of runs with a violation are marked. The caller then checks the file again,
+ * because a violation counts only if it remains without those lines.
  */
 function markSuspectLines(file: TextFile, index: number, log: CheckedLog): TextFile {
   if (!isDslabsLog(file.text)) return file;

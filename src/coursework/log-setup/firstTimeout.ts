@@ -12,9 +12,9 @@ import type { FoundPrelude } from './searchPrelude.ts';
 const HEAD_START_MICROS = 25_000;
 
 /**
- * Chooses a random seed with which `successor` times out well before the other servers. No timer is
- * fired early that way, so the timeline never shows a wait that is shorter than the configured
- * range.
+ * Chooses a random seed with which `successor` times out well before the other servers. Firing its
+ * timer early would also work, but the timeline would then show a wait that is shorter than the
+ * configured range.
  */
 export function* withFirstTimeout(
   { cluster, prelude }: FoundPrelude,
@@ -29,8 +29,8 @@ export function* withFirstTimeout(
 
 /**
  * Whether `successor` times out well before the other servers with these settings. This is tested
- * on a cluster that has just started, which has the same timeouts because the steps that set up the
- * log take no time.
+ * on a cluster that has just started. The real run has the same timeouts, because the steps that
+ * set up its log take no time.
  */
 function timesOutFirst(cluster: ClusterSettings, successor: Address): boolean {
   const kernel = getClusterKernel(cluster);

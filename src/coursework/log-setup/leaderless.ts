@@ -74,8 +74,8 @@ export function playRound(driver: Driver, goal: Goal, { ballot, isEager }: Turn)
 }
 
 /**
- * Lets the servers whose cell is marked as decided learn the value. This must come last, because a
- * server that has decided starts no further round.
+ * Lets the servers whose cell is marked as decided learn the value. This must come after all
+ * ballots have been played, because a server that has decided starts no further ballot.
  */
 export function announceDecision(driver: Driver, { slot, cells }: Goal): void {
   const knowers = driver.servers.filter((server) => cells[server - 1]?.isDecided);

@@ -94,8 +94,9 @@ export function findObjection(column: Column): Objection | null {
 
 /**
  * Returns the reason why Paxoscope's servers cannot reach a slot's cells although Paxos allows
- * them, or null. With these servers, the first to decide is always a ballot's owner. A majority
- * must have voted in that ballot, and it must be higher than any ballot with another value.
+ * them, or null. With these servers, the first to decide is always a ballot's owner. So some server
+ * that is marked as decided must own a ballot in which a majority can have voted, and that is
+ * higher than any ballot with another value.
  */
 export function findUntoldDecision(column: Column): Objection | null {
   const entries = listEntries(column);

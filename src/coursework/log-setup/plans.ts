@@ -26,7 +26,8 @@ export interface Turn {
   /** The ballots that come after this one in the plan. */
   readonly later: readonly Ballot[];
   /**
-   * Whether this ballot also collects the votes and decisions that could be left to a later ballot.
+   * Whether this ballot also produces those of the wanted votes and decisions that a later ballot
+   * of the plan could produce instead.
    */
   readonly isEager: boolean;
 }

@@ -181,7 +181,7 @@ function teachFollowers(driver: Driver, goals: readonly Goal[]): void {
 
 /**
  * Whether the slot's cells imply that a leader skipped the slot, or proposed in it without voting.
- * A leader that handles its own requests by a direct call cannot do either.
+ * Neither can happen if the leader calls its own acceptor directly instead of sending it a message.
  */
 export const lacksLeadersVote = ({ cells }: Goal): boolean =>
   !cells.some(Boolean) ||

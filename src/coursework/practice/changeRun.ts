@@ -9,8 +9,8 @@ export interface ChangeRun {
 
 /**
  * Plays the run that shows why a change to Paxos is unsafe, for display in a table with one row per
- * ballot. A ballot that is used twice gets a second row. Its replies and votes there are renumbered
- * to that row, which is labelled like "1 again".
+ * ballot. If the run uses a ballot twice, the second use gets its own row, with a label such as "1
+ * again". In the returned frames, replies and votes have the number of their row as their ballot.
  */
 export function playChange({ size = 3, run = [], bugId }: Change): ChangeRun {
   const sentAs = new Map<number, number>();

@@ -22,8 +22,9 @@ export interface Change {
 }
 
 /**
- * Creates a builder for prepare or accept steps. Ballots 1, 2 and 3 belong to the proposers of the
- * values Ann, Bob and Cat. Its server numbers count from 1.
+ * Returns a function that creates a prepare or accept step from a ballot and the receiving servers,
+ * which are numbered from 1. Ballots 1, 2 and 3 belong to the proposers of the values Ann, Bob and
+ * Cat.
  */
 const send =
   (kind: 'prepare' | 'accept') =>

@@ -48,8 +48,9 @@ type ProposerCase = (typeof PROPOSER_CASES)[number];
 const FIRST_TRAP_POSITION = 6;
 
 /**
- * Returns the case for the problem at `index`. All cases come once in random order, and then twice
- * more in a single shuffle, which makes the order hard to guess.
+ * Picks one of `cases` for the problem at `index` of a series. The series first goes through all
+ * cases in random order. It then goes through two copies of them shuffled together, which makes the
+ * order hard to guess.
  */
 function deal<T>(cases: readonly T[], key: string, index: number): T {
   const deck = [cases, [...cases, ...cases]].flatMap((cards, part) =>
@@ -69,8 +70,8 @@ function isHighestOutnumbered(reported: VoteTable): boolean {
 
 /**
  * Generates a random problem about an acceptor, or returns null if the result is unsuitable.
- * `isYes` says whether the request is granted. Released links depend on every random number that
- * this function uses.
+ * `isYes` says whether the request is granted. Its use of random numbers must not change, because
+ * published links would then lead to different problems.
  */
 export function drawAcceptor({ position, isYes, int, shuffle }: NextDraw): AcceptorProblem | null {
   const [old = '', value = ''] = shuffle(VALUE_NAMES);

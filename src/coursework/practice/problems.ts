@@ -29,8 +29,8 @@ export type Problem = {
 export const SEED_LIMIT = 1_000_000;
 
 /**
- * The name of the generator for new series of "What happens next?" problems, which begins their
- * ids. Older links use the generator `next`.
+ * The name of the current generator of "What happens next?" problems, with which the ids of new
+ * problems begin. Older links use the generator `next`.
  */
 const NEXT_GENERATOR = 'next2';
 

@@ -30,8 +30,8 @@ export interface Attempt {
   readonly hidden: CastVote;
   readonly obstacle: Obstacle;
   /**
-   * Whether the impossible ballot could get its value only from the ballot that the hidden vote
-   * uses, so that two values need the same ballot.
+   * Whether two values need the same ballot. That is so if the ballot that this case makes
+   * impossible could adopt its value only from the ballot of `hidden`, which carries another value.
    */
   readonly isContested: boolean;
 }
@@ -86,8 +86,8 @@ const getReports = ({ size, votes }: Known, ballot: number): (CastVote | undefin
   range(size).map((i) => votes.filter((it) => it.acceptor === i && it.ballot < ballot).at(-1));
 
 /**
- * Returns the highest ballot such that every majority reports a vote at least that high to
- * `ballot`. Returns 0 if some majority may report no vote.
+ * Returns a lower bound on the highest vote that a majority's promises for `ballot` report,
+ * whichever majority it is. The bound is a ballot number, or 0 if some majority may report no vote.
  */
 const getFloor = (known: Known, ballot: number): number =>
   getReports(known, ballot)
@@ -129,9 +129,10 @@ function findObstacle(known: Known, { ballot, value }: TableVote): Obstacle | nu
 }
 
 /**
- * Lists the possible hidden (later overwritten) votes below ballot `before` that could explain the
- * value of `needy`. The list is empty if no hidden vote is needed. Tracing the value back from
- * report to report must lead to such a vote, at an acceptor that had not yet voted again.
+ * Lists the votes below ballot `before` from which `needy` could have got its value, and which the
+ * table does not show because their acceptors later overwrote them. The list is empty if no such
+ * vote is needed. Otherwise, tracing the value back through the ballots that adopted it must lead
+ * to one of these votes.
  */
 function getHidingPlaces(table: VoteTable, needy: TableVote, before: number): CastVote[] {
   const known = getKnown(table);

@@ -21,7 +21,10 @@ export interface Round {
 }
 
 export interface Solution {
-  /** The lowest ballot at which no history matches the table so far; null if the table can occur. */
+  /**
+   * The lowest ballot such that no history of Paxos matches the table's votes up to that ballot. It
+   * is null if the table can occur.
+   */
   readonly impossibleBallot: number | null;
   /**
    * The matching history with the fewest ballots, and then the fewest votes. If the table cannot
@@ -29,8 +32,8 @@ export interface Solution {
    */
   readonly history: readonly Round[];
   /**
-   * Whether a value is chosen in all, some or none of the histories that match the table. The
-   * chosen value is that of their last ballot.
+   * Whether a value is chosen in all, some or none of the histories that match the table. If one is
+   * chosen, it is the value of the history's last ballot.
    */
   readonly chosenIn: 'all' | 'some' | 'none';
 }
@@ -58,8 +61,8 @@ const BALLOT_COST = 1000;
 
 /**
  * Decides whether Paxos can reach a table of votes, by following every history ballot by ballot.
- * Only the table's values are tried, because leaving out the ballots of any other value changes no
- * other proposal.
+ * Only the table's values are tried. A history that uses another value still matches the table if
+ * that value's ballots are removed, because no other proposal depends on them.
  */
 export function solve(table: VoteTable): Solution {
   const majorities = getMajorities(table.length);

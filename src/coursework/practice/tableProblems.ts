@@ -4,8 +4,8 @@ import { solve } from './solver.ts';
 import { getBallots, getValues, getVotes, type VoteTable } from './table.ts';
 
 /**
- * The position in a series from which the problems are hard. Most of these tables either need a
- * hidden (later overwritten) vote to occur, or cannot occur although nothing is chosen.
+ * The position in a series from which the problems are hard. Most hard tables either can occur only
+ * through a vote that was later overwritten, or are impossible even though no value is chosen.
  */
 export const FIRST_HARD_POSITION = 7;
 

@@ -37,8 +37,8 @@ export interface Lapse {
   readonly furtherBugs: readonly string[];
   readonly isEachEnough: boolean;
   /**
-   * The protocol rules that the bugs or the lost disk break in this event. They are listed even if
-   * the run's own violations have only an earlier breach of the same rule.
+   * The protocol rules that the bugs or the lost disk break in this event. A rule is included even
+   * if the run has already broken it earlier, and so reports no violation of it here.
    */
   readonly breaches: readonly Violation[];
   /** The blamed event as it happened. Its snapshots contain only the violations of this event. */
@@ -69,10 +69,10 @@ const MAX_REPLAYED_EVENTS = 3000;
 const MAX_LATE_DELIVERIES = 100;
 
 /**
- * Finds the event to blame for a harm (a wrong outcome), by replaying the run with bugs turned off
- * and disks intact from earlier and earlier events. Returns null if no such replay prevents the
- * harm, or if the budget of replayed events runs out.
- * @param getStep returns an event of the run, up to the harm. Events are numbered from 1.
+ * Finds the event to blame for a wrong outcome, such as two chosen values. It replays the run with
+ * bugs turned off and disks intact, starting at earlier and earlier events, until a replay prevents
+ * the outcome. Returns null if none does, or if the budget of replayed events runs out.
+ * @param getStep returns an event of the run, up to the wrong outcome. Events are numbered from 1.
  */
 export function findLapse(
   run: Run,

@@ -80,9 +80,10 @@ export function getPlayedPrelude({
 }
 
 /**
- * Plays the hidden steps that lead to a run's first state. Some logs can only arise if a leader
- * loses a message to itself. If the prelude delivers such messages, it is played with servers that
- * send them, even if the run's servers call themselves directly.
+ * Plays the prelude, which is the hidden steps that lead to a run's first state. Some logs can only
+ * arise if a leader's message to itself is lost. So if the prelude delivers any message from a
+ * server to itself, it is played with servers that send such messages, even if the run's servers
+ * call themselves directly.
  */
 function playPrelude(cluster: ClusterSettings, prelude: readonly Step[]): PlayedPrelude {
   const sendsToSelf = prelude.some(

@@ -133,8 +133,8 @@ function swapOf(timed: Timed, fields: Fields): HistoryOperation | string {
 }
 
 /**
- * Returns the operation without a result. The logged result is only validated: if it is an object
- * or a list, an error message is returned instead.
+ * Returns the operation unchanged, for a call whose logged result is not used. If that result is an
+ * object or a list, it returns an error message instead.
  */
 function ignoringResult(operation: HistoryOperation, fields: Fields): HistoryOperation | string {
   const result = fields.get('result');

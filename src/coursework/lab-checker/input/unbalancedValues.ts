@@ -12,9 +12,9 @@ const JAVA_FIELD = String.raw`[,;|] ?(?:[\w.$]{1,80}[=({]|[[{]){1,12}${ATOM}`;
 const GO_FIELD = String.raw` (?:\w{1,80}:|[[{]){1,12}[^\s:()[\]{}]{0,1000}[)}\]]*`;
 
 /**
- * Creates a pattern that finds the end of a printed value. It matches where only the struct's
- * remaining brackets and fields follow, up to the end of the line or the next value of a list, or
- * where six fields follow.
+ * Creates a pattern that finds where a value ends inside a printed struct. The value ends where the
+ * text after it consists only of closing brackets and further fields. That text must reach the end
+ * of the line or the next value of a list, or be six fields long.
  */
 function createEndPattern(field: string, separator: string, nextValue: string): RegExp {
   const afterBrackets = String.raw`(?<![)}\]])[)}\]]+(?:(?:${field}){0,5}\s*$|(?:${field}){1,5}${nextValue}|(?:${field}){6})`;
@@ -28,8 +28,8 @@ const GO_END = createEndPattern(GO_FIELD, ' ', String.raw` V\w*:`);
 const FIELD_START = /(?<=[({ ,;|])(\w{1,40})([=:])/g;
 const STRUCT_START = /^[\w.$]*[({]\w+[=:]/;
 /**
- * The number of characters at the start of a printed command that are searched for the command's
- * own value field.
+ * How many characters at the start of a field's text are searched for a nested value field, as
+ * found in a printed command.
  */
 const MAX_WRAPPER_LENGTH = 200;
 

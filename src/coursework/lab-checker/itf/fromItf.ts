@@ -13,9 +13,9 @@ import {
 } from '../trace.ts';
 
 /**
- * Converts a model checker's trace of Lamport's abstract Paxos (variables maxBal, maxVBal, maxVal,
- * msgs) to steps, one for each new message of a state. The model has no proposers or receivers, and
- * its message set only grows, so redelivery and loss are not visible.
+ * Imports a model checker's trace of Lamport's abstract Paxos (variables maxBal, maxVBal, maxVal,
+ * msgs). Each message that a state adds to `msgs` becomes one step. The model has no proposers or
+ * receivers, and its message set only grows, so redelivery and loss are not visible.
  */
 export function importAbstractPaxosItf(trace: ItfTrace): ImportResult {
   try {

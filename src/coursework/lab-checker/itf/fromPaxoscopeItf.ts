@@ -16,8 +16,8 @@ import type {
 } from '../trace.ts';
 
 /**
- * Imports a run that Paxoscope exported as ITF. Recovers the promises, votes and decisions between
- * states, and the proposers' requests, but not who replied to whom.
+ * Imports a run that Paxoscope exported as ITF. It recovers the requests, promises, votes and
+ * decisions by comparing consecutive states, but cannot tell who replied to whom.
  */
 export function importPaxoscopeItf(trace: ItfTrace): ImportResult {
   const lines = trace.states.length;

@@ -16,8 +16,8 @@ export const isTornLine = (content: string): boolean =>
   (MESSAGE_LEVEL.test(content) || content.includes('Message'));
 
 /**
- * The indices of the log lines whose message has no matching send or receipt. `damaged` has the
- * lines that other output has corrupted.
+ * The problems found by pairing the sends and receipts in a DSLabs log, as sets of line indices.
+ * `damaged` has the lines that other output has corrupted.
  */
 export interface Mismatches {
   readonly damaged: ReadonlySet<number>;
@@ -42,8 +42,8 @@ interface Send {
 const MAX_DISTANCE = 5_000;
 const MAX_SEARCHES = 100;
 /**
- * The number of recent sends that are searched for a message that a node sent to itself. Only
- * messages from a node to itself are counted.
+ * How far back to look for the send of a message that a node received from itself. The distance
+ * counts only sends from a node to itself.
  */
 const MAX_LOCAL_DISTANCE = 100;
 

@@ -122,8 +122,8 @@ export const listUnknownFields = (fields: readonly Field[]): Field[] =>
   fields.filter(([name]) => !isKnown(name));
 
 /**
- * Returns a list with one item that names the unknown fields whose text fits the missing message
- * part. The list is empty if no field fits.
+ * Finds the fields with unknown names whose text fits a message part that the struct lacks, such as
+ * its ballot. Returns them as a single `UnknownField` in a list, or an empty list if no field fits.
  */
 export function findCandidates(
   part: FieldPart,

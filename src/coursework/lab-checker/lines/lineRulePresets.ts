@@ -61,6 +61,6 @@ export const MESSAGE_PATTERNS: readonly string[] = LINE_RULE_PRESETS.slice(0, 2)
 );
 /**
  * The patterns for structs that are printed without field names. They are added to the user's rules
- * if those list the fields of a struct.
+ * if one of those rules supplies the field names of a struct.
  */
 export const STRUCT_PATTERNS: readonly string[] = listPatterns(CUSTOM_STRUCTS_PRESET);

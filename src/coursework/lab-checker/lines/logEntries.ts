@@ -11,7 +11,10 @@ export interface TextFile {
   readonly text: string;
   /** The numbers of the lines that were blanked because they contain invalid bytes. */
   readonly undecodableLines?: readonly number[];
-  /** The numbers of the blanked lines (see `undecodableLines`) that look like Paxos messages. */
+  /**
+   * The numbers of the lines that look like Paxos messages, but were blanked because they contain
+   * invalid bytes.
+   */
   readonly undecodableMessages?: readonly number[];
   /**
    * The numbers of the lines to treat as corrupted by other output, although they can be parsed.
@@ -102,7 +105,10 @@ export type ClassifiedLine = { readonly line: number; readonly gap?: MessageGap 
     }
 );
 
-/** Collects the objects of {@link readJsonItems}, and the lines on which one is malformed. */
+/**
+ * Returns the JSON objects in a log as `entries`, and the lines that have a malformed object as
+ * `unread`.
+ */
 export function parseLogEntries(text: string): { entries: LogEntry[]; unread: UnparsedLine[] } {
   const [entries, unread] = [[] as LogEntry[], [] as UnparsedLine[]];
   for (const item of readJsonItems(text)) {
@@ -125,8 +131,8 @@ export function readJsonItems(text: string): Iterable<ClassifiedLine> {
 }
 
 /**
- * Reads a text that is not pure JSON line by line. The syntax error of the whole text is reported
- * only if the text starts like JSON and no single line contains a JSON object.
+ * Reads a text line by line, because it is not valid JSON as a whole. The syntax error of the whole
+ * text is reported only if the text starts like JSON and no single line contains a JSON object.
  */
 function* readMixedText(text: string, error: JsonSyntaxError): Generator<ClassifiedLine> {
   let hasJson = false;
@@ -255,7 +261,7 @@ function* readLines(text: string): Generator<ClassifiedLine> {
 
 /**
  * Classifies a line that has no JSON object. Text about Paxos counts as not understood rather than
- * irrelevant, because it may be the real log if there is much of it.
+ * irrelevant, because a file with many such lines may be a Paxos log in another format.
  */
 function readText(
   content: string,

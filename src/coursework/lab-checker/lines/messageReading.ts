@@ -28,8 +28,8 @@ export interface MessageReading {
    */
   readonly misfit: { readonly part: FieldPart; readonly reason: string } | undefined;
   /**
-   * The fields that could reveal that a class which the user has mapped to one kind of message is
-   * really used for two.
+   * The fields that may show which phase the message belongs to. They are used to detect a message
+   * class that serves both phases, although the user has mapped it to one.
    */
   readonly markers: readonly Field[];
   readonly hasUnreadVotes: boolean;
@@ -67,9 +67,9 @@ export function describeReading(
 }
 
 /**
- * Whether the checker uses this message part for this kind of event. This is needed because a field
- * mapping applies to every class, including those in which the same field name means something
- * else.
+ * Whether the checker uses this message part, such as the value, for this kind of event. Unused
+ * parts must be ignored, because the user's mapping of a field name applies to every message class,
+ * including those in which the name means something else.
  */
 function isPartUsed(part: FieldPart, act: string): boolean {
   if (act.startsWith('heartbeat')) return part === 'votes';

@@ -32,8 +32,9 @@ function hasLongLine(text: string): boolean {
 }
 
 /**
- * Tries each pattern that could be slow on the lines that parsing will apply it to. The trial runs
- * inside `guard`, which stops a pattern that takes too long.
+ * Tests the patterns that could be slow before the log is parsed, by running each on the lines that
+ * the parser would give it. The test runs inside `guard`, which stops a pattern that takes too
+ * long.
  */
 export function probePatterns(
   files: readonly TextFile[],

@@ -34,8 +34,8 @@ export interface PrintedEntry {
   readonly ballot: string | undefined;
   readonly value: string | undefined;
   /**
-   * The entry's DSLabs status: EMPTY, ACCEPTED, CHOSEN or CLEARED. An entry that is ACCEPTED or
-   * CHOSEN is in use, so a null value in it means a no-op.
+   * The entry's DSLabs status: EMPTY, ACCEPTED, CHOSEN or CLEARED. In an entry that is ACCEPTED or
+   * CHOSEN, a null value means a no-op.
    */
   readonly status: string | undefined;
   /** Whether the entry's status or one of its flags says that it is chosen. */

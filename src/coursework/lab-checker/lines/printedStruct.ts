@@ -46,9 +46,10 @@ function splitFields(body: string, bracket: string): readonly string[] {
 }
 
 /**
- * Parses a Go struct printed with `%v`, using field names supplied by the user. Fields are
- * separated by exactly one space, even when empty. Surplus parts belong to the field at index
- * `wide`. The result has no fields if the count does not match.
+ * Parses a Go struct printed with `%v`, using field names supplied by the user. The text is split
+ * at every space, because Go puts exactly one between fields, even empty ones. If the number of
+ * parts does not match the names, the result has no fields.
+ * @param wide the index of the field that may contain spaces, and so takes any surplus parts
  */
 export function parsePositionalStruct(
   text: string,

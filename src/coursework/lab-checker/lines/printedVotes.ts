@@ -69,8 +69,8 @@ function isEmptyLog(text: string): boolean {
 }
 
 /**
- * Whether a log entry is in use, but its value could not be read. Such a vote would seem to agree
- * with any proposal.
+ * Whether a log entry is accepted or chosen, but its value could not be read. Such a vote would
+ * seem to agree with any proposal.
  */
 export const lacksValue = (entry: PrintedEntry): boolean =>
   entry.value === undefined && !isUnused(entry);

@@ -99,9 +99,9 @@ export function* parseEntriesWithRules(
 }
 
 /**
- * Returns the rules to apply to this log. The user's rules may have been saved for another program.
- * If they do not apply to this log, the built-in patterns are not added to them, so that the log's
- * format is detected as usual.
+ * Returns the rules to apply to this log. The built-in patterns normally follow the user's rules.
+ * They are left out if the user's rules do not apply to this log, as when those were saved for
+ * another program, so that the log's format is detected as usual.
  */
 function selectRules(lines: readonly string[], given: LineRules, isDslabs: boolean): LineRules {
   const own = { rules: given.rules.filter(({ isAdded }) => !isAdded) };
@@ -140,8 +140,8 @@ interface ParsedMessage {
   readonly message: string;
   readonly struct: PrintedStruct;
   /**
-   * The kind of message that it was last read as. `content` and `reading` cache the result for that
-   * kind.
+   * The kind, such as "promise", that this message was last read as. `content` and `reading` cache
+   * the result for that kind.
    */
   readonly kind: string | null;
   readonly content: MessageContent | null;

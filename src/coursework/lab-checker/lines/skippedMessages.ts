@@ -6,9 +6,9 @@ import type { MessageContent } from './messageFields.ts';
 import { holdsVotes } from './printedVotes.ts';
 
 /**
- * Whether a skipped message only forwards a client's command, and so cannot contain a promise. A
- * leader's promises can be counted only if no skipped message contains one. Many solutions pass a
- * command to the leader in a message such as `Propose(slot, command)`.
+ * Whether a message that the checker skips only forwards a client's command, as `Propose(slot,
+ * command)` does in many solutions. Such a message cannot contain a promise. That matters because a
+ * leader's promises can be counted only if no skipped message contains one.
  */
 export function onlyForwardsCommand(
   kind: string | undefined,
@@ -24,8 +24,8 @@ export function onlyForwardsCommand(
 }
 
 /**
- * Classifies a message that the checker skips by what it may hide: log entries, a ballot or
- * unprinted fields.
+ * Returns what the checker may miss by skipping a message: log entries, a ballot or unprinted
+ * fields.
  * @param content the message's content, or null if it is printed without its fields
  */
 export function getSkippedGap(content: MessageContent | null): MessageGap {

@@ -9,8 +9,9 @@ import { isWellBracketed } from './printedStruct.ts';
 const PIECE = /[()[\]{},>][^()[\]{},>]*/g;
 const MAX_PIECE_LENGTH = 100;
 /**
- * How many of a line's pieces that occur on no other line are tried as the start of an inserted
- * debug print. Equally many are tried as its end.
+ * Limits the search for a debug print that was inserted into a log line. The line is split into
+ * pieces at brackets, commas and arrows. Of the pieces that occur on no other line, this many are
+ * tried as the print's start, and as many as its end.
  */
 const MAX_PIECES = 5;
 const REPEATED = 0;
@@ -29,9 +30,9 @@ function add(found: Occurrences, text: string, line: number): void {
 
 /**
  * Returns the numbers of the DSLabs log lines into which a debug print seems to have been inserted.
- * This is needed for lost messages, which have no receipt to compare with. A message between
- * servers is suspect if it consists of recurring text with an insertion that occurs nowhere else.
- * Numbers are ignored, because new ones appear all the time.
+ * Comparing a send with its receipt cannot find these if the message was lost. Instead, a message
+ * between servers is suspect if it consists of text that recurs on other lines, plus an insertion
+ * that occurs nowhere else. Numbers are ignored, because new ones appear all the time.
  */
 export function findSuspectLines(text: string): number[] {
   const shapes: Occurrences = new Map();

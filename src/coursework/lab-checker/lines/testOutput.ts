@@ -11,7 +11,7 @@ export type TestOutput =
   | { readonly type: 'test-end'; readonly title: string | null; readonly result: TestResult }
   /**
    * The test runner has failed or crashed, so the tests that are still running have failed. A crash
-   * implies a failed test, even if the runner did not announce one.
+   * counts as a failed test even if the runner never printed the start of a test.
    */
   | { readonly type: 'runner-end'; readonly isCrash: boolean }
   | { readonly type: 'irrelevant' };

@@ -61,8 +61,10 @@ const findLeadingLine = (lines: readonly UnreadLine[]): UnreadLine | null =>
   lines.find(hasKnownCause) ?? lines.find(({ isMessage }) => isMessage) ?? lines[0] ?? null;
 
 /**
- * Adds sample fields to `first`, from all lines whose struct lacks the same message part. A single
- * line may show only a null or an empty log, which does not reveal what a field is for.
+ * Returns the unread line `first` with examples of the unrecognized fields that may hold the
+ * message part that it lacks. The examples come from all lines whose struct lacks that part,
+ * because a single line may show only a null or an empty log, which does not reveal what a field is
+ * for.
  */
 function withSamples(first: UnreadLine | null, lines: readonly UnreadLine[]): UnreadLine | null {
   if (!first?.field) return first;

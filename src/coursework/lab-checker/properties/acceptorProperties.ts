@@ -113,10 +113,10 @@ function answersAfterForgetting({ trace, step, ledger }: LineCheckContext): Prop
 }
 
 /**
- * Returns the note for an acceptor that answers a ballot below its promise after it has learned the
- * decision. This is not a violation, because an answer that carries the decided value cannot get
- * another value chosen. We still warn, because the acceptor may also have overwritten its promise
- * with the lower ballot, and only its later log lines can show that.
+ * Returns the warning for an acceptor that answers a ballot below its promise after it has learned
+ * the decision. This is not a violation, because an answer that carries the decided value cannot
+ * get another value chosen. It still deserves a warning, because the acceptor may also have
+ * overwritten its promise with the lower ballot, and only its later log lines can show that.
  */
 function answersFromDecision({ trace, step }: LineCheckContext): PropertyNote {
   return {
@@ -179,11 +179,11 @@ const TOLD_DECIDED =
   'the promise tells the proposer that the value is decided. If so, add "decided":true to the logged vote.';
 
 /**
- * Checks a promise that reports the decided value instead of the acceptor's own vote. Let c be the
- * lowest ballot that chose the value. Every later majority includes an acceptor that voted at c,
- * and every vote from c on is for that value. So the highest report has that value, as long as each
- * acceptor reports at least c or the ballot of its own vote. A report below both can lose to an
- * older vote for another value.
+ * Checks a promise that reports the decided value instead of the acceptor's own vote. This is safe
+ * if the reported ballot is at least that of the acceptor's own vote, or at least the lowest ballot
+ * c that chose the value. Every later majority includes an acceptor that voted at c, and every vote
+ * from c on is for that value, so the highest report still has that value. A report below both
+ * ballots can lose to an older vote for another value.
  */
 function checkReplacedVote(
   context: LineCheckContext,

@@ -94,8 +94,9 @@ function getVotes({ ballot, votes }: BallotRecord, value: string): Votes {
 }
 
 /**
- * Returns the votes for the value in ballots other than `best`, for each ballot that adds a new
- * acceptor. Votes from different ballots may be mistaken for a majority.
+ * Returns the votes for `value` in ballots other than that of `best`, leaving out any ballot that
+ * adds no new acceptor. They are of interest because an implementation may mistake votes from
+ * different ballots for a majority.
  */
 function listOtherVotes({ ballots }: SlotRecord, value: string, best: Votes): Votes[] {
   const counted = new Set(best.voters);
@@ -143,7 +144,7 @@ export const agreementProperty: ImportedProperty = {
 };
 
 /**
- * Returns a note if an acceptor votes for another value after it has decided. Paxos allows this,
+ * Returns a warning if an acceptor votes for another value after it has decided. Paxos allows this,
  * but the vote overwrites the decision if the implementation keeps both in one variable.
  */
 function noteVoteAfterDecision(context: LineCheckContext): PropertyNote | null {

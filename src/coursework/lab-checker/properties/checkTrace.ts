@@ -62,7 +62,11 @@ interface OrderFinding {
   readonly failures: number;
 }
 
-/** A violated property is checked further only to compare ballot orders, and this many lines suffice. */
+/**
+ * The maximum number of offending lines that are counted for a property. Violations after the first
+ * are counted only to judge which order of ballots fits the log best, and this many suffice for
+ * that.
+ */
 const MAX_FAILURES = 200;
 
 interface Tally {
@@ -94,8 +98,9 @@ export function checkImportedTrace(trace: ImportedTrace): TraceCheckResult {
 }
 
 /**
- * Whether the votes of the declared acceptors alone explain the run. That requires that no property
- * fails, and that they have chosen a value in every decided slot in which another peer votes.
+ * Whether the votes of the declared acceptors alone explain the run. No property may fail. In
+ * addition, wherever another peer votes in a decided slot, the declared acceptors must have chosen
+ * a value there by themselves.
  */
 function isJustifiedByDeclaredAcceptors(
   { steps, voters }: ImportedTrace,
@@ -265,9 +270,9 @@ function recheckWithoutIdlePeers(trace: ImportedTrace, tallies: readonly Tally[]
 }
 
 /**
- * Checks the failing properties again without the lines that may belong to the previous run,
- * starting afresh at each subtest. A violation stays certain only if it remains then, because the
- * log does not show exactly where the run begins.
+ * Checks the failing properties again, because the log does not show exactly where the run begins.
+ * This check skips the lines that may belong to the previous run, and starts afresh at each
+ * subtest. A violation stays certain only if this check finds one too.
  */
 function recheckWithoutUncertainLines(trace: ImportedTrace, tallies: readonly Tally[]): void {
   const { lateLines = [], subtestLines = [] } = trace;

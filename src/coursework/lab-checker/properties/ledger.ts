@@ -295,8 +295,9 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
   }
 
   /**
-   * Whether a reported vote was cast only by other acceptors. This acceptor has then merely heard
-   * of it, so its earlier promise was correct without it.
+   * Whether a vote that a promise reports was cast only by other acceptors. The reporting acceptor
+   * has then merely heard of the vote, so it was right to leave the vote out of its earlier
+   * promise.
    */
   function isCopy({ position, ballot }: ReportedVote, acceptor: Address): boolean {
     const votes = slots.get(position)?.ballots.get(formatImportedBallot(ballot))?.votes;

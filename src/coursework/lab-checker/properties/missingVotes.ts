@@ -64,9 +64,9 @@ const COLLECTED_VOTE =
   'This is safe only if the slot was decided and garbage-collected. If so, log "cleared" in the p1b.';
 
 /**
- * Returns the line of another promise by the same acceptor for the same ballot that reports the
- * omitted vote. Returns undefined if there is none, or if the ballot proposes in that slot between
- * the two promises.
+ * For a promise that omits the vote `given`, returns the line of another promise that does report
+ * it, by the same acceptor for the same ballot. Returns undefined if there is none, or if the
+ * ballot proposes in that slot between the two promises.
  */
 function findReportElsewhere(
   { trace, step, getFullLedger }: LineCheckContext,
@@ -110,8 +110,8 @@ function describeMissingVote(
 }
 
 /**
- * Returns a note if a leader proposes in a decided slot for which a promise left out a vote without
- * declaring the slot garbage-collected.
+ * Returns a warning if a leader proposes in a decided slot, and one of its promises omitted a vote
+ * in that slot. A promise that declares the slot garbage-collected may omit the vote.
  */
 export function noteProposalOverMissingVote(context: LineCheckContext): PropertyNote | null {
   const { trace, step, ledger, fullLedger } = context;

@@ -17,8 +17,8 @@ export interface PropertyFailure {
    */
   readonly assumesCompleteTrace?: true;
   /**
-   * The id of another property, whose usual cause explains this failure better than this property's
-   * own.
+   * The id of another property. The advice then gives that property's usual cause, which explains
+   * this failure better than the usual cause of the violated property.
    */
   readonly causeLike?: string;
   /**

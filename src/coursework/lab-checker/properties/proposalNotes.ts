@@ -27,9 +27,9 @@ export function noteSkippedPhase(
 }
 
 /**
- * Returns the topic of the note for a proposal with too few promises. Only the first note on a
- * topic is shown, so proposals of an already decided value get their own topic and cannot hide a
- * dangerous one.
+ * Returns the topic under which to file the warning about a proposal with too few promises. Only
+ * the first warning on each topic is shown. Proposals in an already decided slot therefore have
+ * their own topic, so that they cannot hide a dangerous proposal.
  */
 const getShortfallTopic = (context: LineCheckContext, { ballot, position }: Proposal): string =>
   isSettled(context, ballot, position) ? 'shortfall-after-decision' : 'shortfall';

@@ -147,10 +147,11 @@ export function withEarlierPromises(
 }
 
 /**
- * Whether the slot is already decided, so that this proposal needs no phase 1. That holds for the
- * decided value, because more votes for it cannot choose another. It also holds for any value once
- * every peer has decided and one has forgotten the slot, because peers then answer in ways that
- * logged promises do not show. The properties about chosen values check that case instead.
+ * Whether the slot is already decided, so that this proposal needs no phase 1. That holds for a
+ * proposal of the decided value, because more votes for it cannot choose another. It holds for any
+ * value once every peer has decided the slot and one has garbage-collected it, because peers then
+ * answer in ways that logged promises do not show. Such a proposal is left to the properties about
+ * chosen values.
  */
 export function isSettled(
   { trace, step: { peer, value }, ledger, fullLedger }: LineCheckContext,

@@ -68,9 +68,9 @@ export const uniqueBallotsProperty: ImportedProperty = {
 };
 
 /**
- * Creates the failure for a ballot that two proposers use, with the exception under which that is
- * safe. Two majorities share an acceptor, so if acceptors promise each number only once, only one
- * proposer can use it.
+ * Creates the failure for a ballot that two proposers use. The failure says that this is safe if no
+ * acceptor promises the same ballot twice. Two majorities share an acceptor, so only one of the
+ * proposers can then complete phase 1.
  */
 const sharedBallot = (sentence: Phrase, ...because: number[]): PropertyFailure => ({
   ...definiteFailure(sentence, ...because),
@@ -142,9 +142,10 @@ export const promiseQuorumProperty: ImportedProperty = {
 };
 
 /**
- * Returns the exception to add to a failure if a majority has promised the same ballot for an
- * earlier slot. Some leaders request a promise for one slot, and get one for all later slots too.
- * If that promise reports the votes in those slots, it is an ordinary phase 1 for each of them.
+ * Returns the condition under which a proposal with too few promises is still safe, if a majority
+ * has promised its ballot for an earlier slot. Some leaders request a promise for one slot, and get
+ * one for all later slots too. If that promise reports the votes in those slots, it is an ordinary
+ * phase 1 for each of them.
  */
 function findCoveringException(
   { trace, ledger, fullLedger }: LineCheckContext,

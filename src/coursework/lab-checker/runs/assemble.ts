@@ -36,7 +36,10 @@ import { guessTimeUnit, type TimeUnit, toMicros } from './timestamps.ts';
 export interface AssemblyOptions extends Pick<ImportedTrace, 'files' | 'isMerged'> {
   readonly completeness: TraceCompleteness;
   readonly hasInvalidLines: boolean;
-  /** Whether some lines could not be read that may be the only requests of their ballots. */
+  /**
+   * Whether some unreadable lines may be requests, so that the trace may have no request at all for
+   * a ballot.
+   */
   readonly mayLackRequests: boolean;
   readonly hasAllMessages: boolean;
   readonly lateLines: readonly number[];
@@ -134,9 +137,10 @@ function ownerIn(statements: readonly LogStatement[]): readonly [number, Address
 
 /**
  * Marks as a rejection each reply that is sent to a peer other than its ballot's owner. In many
- * labs a reply carries the acceptor's current ballot instead of the ballot that it answers.
- * @param mayLackRequests whether requests may be missing. If so, a reply is dropped when it has no
- *   explicit outcome and its ballot's owner is unknown.
+ * labs a reply carries the acceptor's current ballot, so a reply with another proposer's ballot
+ * means that the request was refused.
+ * @param mayLackRequests whether requests may be missing from the log. If so, a reply is dropped
+ *   when it has no explicit outcome and its ballot's owner is unknown.
  */
 function inferRejections(
   statements: readonly LogStatement[],

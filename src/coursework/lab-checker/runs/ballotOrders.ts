@@ -18,8 +18,8 @@ export interface BallotOrder {
   /** The indices of a ballot's parts, most significant first. */
   readonly indexes: readonly number[];
   /**
-   * Whether the ballot with the lower number in its least significant part, usually the server, is
-   * the higher ballot.
+   * Whether the least significant part of a ballot, usually the server, is compared in reverse, so
+   * that the lower number wins a tie.
    */
   readonly lowerWins: boolean;
   /** The field names of the ballots' parts, if ballots are objects. */

@@ -19,8 +19,8 @@ export interface RawBallot {
    */
   readonly fields: readonly string[] | undefined;
   /**
-   * Whether the ballot is a printed date and time. Such ballots are compared as text, because .5
-   * seconds come after .45.
+   * Whether the ballot is a printed date and time. Such ballots are compared as text, because
+   * comparing their numbers would wrongly put .5 seconds before .45.
    */
   readonly isTime?: boolean;
 }
@@ -263,8 +263,9 @@ export function isInSameRound({ parts: a }: RawBallot, { parts: b }: RawBallot):
 const isNamedBallot = ({ text }: RawBallot): boolean => /^\d{1,9}\.S[1-9]\d?$/.test(text);
 
 /**
- * Makes the ballots of a run comparable. "2.S3" names its server and a plain 7 names none. Any
- * other format is replaced by its rank among all ballots and keeps its text.
+ * Converts the ballots of a run to comparable `ImportedBallot`s. Ballots such as "2.S3" and plain
+ * numbers such as 7 keep their meaning. A ballot in any other format gets its rank among all
+ * ballots as its round, and keeps its text for display.
  * @returns the ballots by their text in the file
  */
 export function normalizeBallots(

@@ -11,8 +11,8 @@ export interface DeclaredCluster {
   readonly peers: number | null;
   readonly acceptors: DeclaredAcceptors | null;
   /**
-   * The number of acceptors that a trace writer logs by default when a peer joins, which says that
-   * all peers are acceptors. `acceptors` overrides it.
+   * The number of acceptors that a trace writer logs by default when a peer joins. That default
+   * assumes that all peers are acceptors, so `acceptors` overrides it.
    */
   readonly defaultAcceptors: number | null;
   readonly unit: TimeUnit | null;

@@ -9,8 +9,8 @@ const REQUESTS: ReadonlySet<ImportedAction> = new Set(['prepare', 'accept']);
 /**
  * Determines which peers are acceptors, using the declared ones if there are any. Otherwise a peer
  * that never votes is left out if its name sets it apart, as "proposer1" differs from "acceptor1",
- * or if the peers appear to have different roles. Only the name is certain evidence, because a
- * majority that is too small also looks like a separate role.
+ * or if the peers appear to have different roles. Only the name is certain evidence, because a bug
+ * that asks too few acceptors also makes the others look like a separate role.
  */
 export function inferAcceptors(
   steps: readonly ImportedStep[],

@@ -23,8 +23,8 @@ const PREPARE_FOR_ALL_SLOTS: LineKind = {
 };
 
 /**
- * Whether any p1b message names a slot. Such a promise covers only that slot, despite its name.
- * Slot 0 counts as an unset field.
+ * Whether any p1b message names a slot. Such a promise covers only that slot, although a p1b
+ * normally covers all slots. Slot 0 counts as an unset field.
  */
 export const hasSlotsInP1b = (statements: readonly LogStatement[]): boolean =>
   statements.some(({ kind, position }) => kind.name === 'p1b' && position);

@@ -43,9 +43,9 @@ export function dropInitialVotes(
   }
 
   /**
-   * Returns the value that a promise reports without a ballot, unless it is just an initial value.
-   * An empty value such as 0 counts only if the acceptor voted for it, and no acceptor starts with
-   * it.
+   * Returns the value that a promise reports without a ballot, unless it is just a variable's
+   * initial value. An empty value such as 0 is returned only if the acceptor voted for it and no
+   * acceptor has reported it before voting.
    */
   function findValueWithoutBallot({ from, position, votes, valueWithoutBallot }: LogStatement) {
     const value = valueWithoutBallot ?? votes?.[0]?.value ?? NULL_VALUE;

@@ -3,10 +3,10 @@ import { getPhase, getPhaseKey, isReply, isRequest, type LogStatement } from './
 
 /**
  * Returns the numbers of the lines that could belong to the previous run, because goroutines of a
- * killed cluster may still log after the next test has begun. Such a line has no cluster id and
- * follows from something in the previous run. In addition, either that run still lacks it or
- * nothing in this run explains it. The lines stay in this run, but a violation that depends on them
- * is not certain.
+ * killed cluster may still log after the next test has begun. Such a line has no cluster id, and
+ * could be a consequence of an event in the previous run. It must also be missing from the previous
+ * run, or have no cause in this one. The lines stay in this run, but a violation that depends on
+ * them is not certain.
  */
 export function findLateLines(
   previous: readonly LogStatement[],
@@ -81,12 +81,18 @@ function createFacts() {
     hasLogged: (it: LogStatement) => logged.has(lineKey(it)),
     hasValue: (it: LogStatement) => values.has(valueKey(it)),
     hasStarted: (it: LogStatement) => starts.has(senderKey(it)),
-    /** Whether the proposer could be finishing its last broadcast, or retrying an undecided slot. */
+    /**
+     * Whether this prepare request could continue the recorded run. It could if its proposer is
+     * finishing its last broadcast, or retrying an undecided slot with a higher ballot.
+     */
     couldRetry(it: LogStatement): boolean {
       const order = compareWith(prepared, it) ?? -1;
       return order === 0 ? !logged.has(lineKey(it)) : order > 0 && !deciders.has(senderKey(it));
     },
-    /** Whether the ballot is known, and the line contradicts neither its value nor a promise. */
+    /**
+     * Whether this line is consistent with the recorded run: its ballot has been seen, and it
+     * contradicts neither that ballot's value nor its acceptor's promise.
+     */
     allows(it: LogStatement): boolean {
       const value = ballots.get(getPhaseKey(it, 2)) ?? it.value;
       const isOwnVote =

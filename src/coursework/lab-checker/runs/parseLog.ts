@@ -340,7 +340,10 @@ function describeUnknownAcceptor(
   return `--acceptors: the log has no peer "${unknown}"; its peers are ${names.slice(0, MAX_IMPORTED_PEERS).join(', ')}`;
 }
 
-/** A message that announces a decision may name its ballot instead of its value. */
+/**
+ * Finds the first line that should have a value but has none, and the key that seems to hold the
+ * value instead. A message that announces a decision needs no value if it names its ballot.
+ */
 function findMissingValue(statements: readonly LogStatement[]): RunReading['missingValue'] {
   const found = statements.find(
     ({ kind: { act }, value, ballot, misnamedValueKey }) =>

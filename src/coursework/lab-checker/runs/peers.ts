@@ -21,7 +21,11 @@ export const MAX_IMPORTED_PEERS = 40;
 export interface PeerNumberingHints {
   /** The number of peers, if the file declares it. */
   readonly peers: number | null;
-  /** A peer's number and the server named in its own ballot, if ballots name servers. */
+  /**
+   * The number of a peer that sends a request, and the server that the request's ballot names, such
+   * as S1 in "2.S1". The pair shows how the log numbers its peers. It is null if ballots name no
+   * server.
+   */
   readonly owner: readonly [peer: number, server: Address] | null;
 }
 

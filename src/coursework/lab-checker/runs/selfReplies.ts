@@ -2,10 +2,10 @@ import type { RawPeer } from './peers.ts';
 import { isReply, type LogStatement } from './statement.ts';
 
 /**
- * Decides which line of a peer's reply to itself shows the acceptor's state, and sets `isReceipt`
- * on the others. If the reply's send is logged, that line shows the state, and the receipt may come
- * much later. If no send is logged although it would have been, the server has called its own
- * handler, so the receipt shows the state.
+ * Sets `isReceipt` on the lines of a peer's replies to itself, so that only the line on which the
+ * acceptor acted counts as evidence of its state. That is the send if one is logged, because the
+ * receipt may come much later. If no send is logged although it would have been, the server has
+ * called its own handler, so it acted on the line of the receipt.
  * @param logsLocalCalls whether the framework logs such a call as a receipt, and no send is lost or
  *   unread
  */

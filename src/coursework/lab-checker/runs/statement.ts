@@ -83,8 +83,8 @@ export interface LogStatement {
 type Fields = LogEntry['fields'];
 
 /**
- * The reason given for a line whose ballot is negative. It indicates a bug in the student's
- * program, whereas the other reasons are mistakes in its logging.
+ * The error message for a line whose ballot is negative. It indicates a bug in the student's
+ * program, whereas the other parse errors are mistakes in its logging.
  */
 export const NEGATIVE_BALLOT = 'the ballot is negative';
 
@@ -171,7 +171,7 @@ const isValueKey = memoize(isValueField, 100);
 
 /**
  * Whether the entry is a `forget` event for a negative slot. A clean-up loop may log one, because
- * it may start at the initial Done, which is -1.
+ * it may start at the MIT lab's Done value (the highest applied slot), which is initially -1.
  */
 export const forgetsNothing = ({ fields }: LogEntry): boolean =>
   findLineKind(fields.get('kind'))?.act === 'forget' &&

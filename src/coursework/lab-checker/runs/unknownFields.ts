@@ -64,9 +64,9 @@ function findVaryingFields(statements: readonly LogStatement[], part: FieldPart)
 }
 
 /**
- * Whether this unrecognized field of the promises is a slot number, so that promises are per slot.
- * That is assumed if every accept request has a promise with its ballot and with its slot in this
- * field.
+ * Whether `field`, an unrecognized field of the promises, holds a slot number, so that each promise
+ * covers only one slot. That is assumed if every accept request is matched by a promise with the
+ * same ballot, and with the request's slot in `field`.
  */
 function namesSlots(statements: readonly LogStatement[], field: string): boolean {
   const promised = new Set<string>();

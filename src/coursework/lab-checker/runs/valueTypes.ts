@@ -7,8 +7,8 @@ export interface TypeDifference {
   readonly line: number;
   readonly stringLine: number;
   /**
-   * Whether the logging call may have converted the value to a string. That is assumed if such
-   * strings occur only on kinds of line whose values are all strings.
+   * Whether the difference may only come from a logging call that converts values to strings. That
+   * is assumed if the string form occurs only on kinds of line whose values are all strings.
    */
   readonly mayBeStringified: boolean;
 }

@@ -102,8 +102,8 @@ const UNSEEN_BUGS =
   'look for a bug that stalls progress, a decided value that is not stored as it was logged, or a bug outside Paxos.';
 
 /**
- * Returns the lesson on forgetting instances if the run's notes suggest that a peer forgot one too
- * early.
+ * Returns the lesson on garbage collection if the verdict's hints suggest that a peer forgot an
+ * instance too early.
  */
 export const findLeadLesson = ({ leads }: RunVerdict): NumberedLesson | undefined =>
   leads.some(({ code }) => code === 'early-forgetting') ? findForgettingLesson() : undefined;

@@ -46,9 +46,9 @@ export function checkInBestOrder({ runs, listOtherOrders }: ImportedLog): Checke
 }
 
 /**
- * Whether checking with another ballot order only adds a violation. That is so if the `best` order
- * finds only violations that may be safe, and the other order finds such a violation as well as a
- * real bug.
+ * Whether checking with another ballot order only adds a violation to what the `best` order finds.
+ * That is so if every violation under `best` is of a kind that is safe under some condition, and
+ * the other order finds such a violation as well as a real bug.
  */
 function onlyAddsBlame(other: readonly CheckedRun[], best: readonly CheckedRun[]): boolean {
   const listExcused = (runs: readonly CheckedRun[]) =>
@@ -81,9 +81,9 @@ const isInverted = ({ act, ballot, promised, votes }: ImportedStep): boolean =>
     : (votes?.some((vote) => compareBallots(vote.ballot, ballot) > 0) ?? false);
 
 /**
- * Whether the run's ballots are written like "2.S3", which has a defined order, and nothing casts
- * doubt on that order. Only a promise or a rejection can, because a vote that goes against the
- * order is more likely due to a missing check.
+ * Whether the run's ballots are written like "2.S3", which has a defined order, and no promise or
+ * rejection contradicts that order. Votes are not considered, because a vote against the order more
+ * likely means that the acceptor lacks a check.
  */
 const hasDefinedOrder = ({ trace, checkResult }: CheckedRun): boolean =>
   checkResult.orderFindings.every(({ property }) => property !== keepsPromisesProperty.id) &&

@@ -53,8 +53,9 @@ function listLearners(trace: ImportedTrace): readonly Address[] {
 }
 
 /**
- * Returns a note on the first slot that a peer deletes too early. That is so if some peer has
- * decided neither that slot nor a later one, and so cannot have called Done for it.
+ * Returns a hint about the first slot that a peer garbage-collects too early. A slot may be deleted
+ * only after every peer has called Done to declare it applied. A peer that has decided neither that
+ * slot nor a later one cannot have done so.
  */
 function findEarlyForgetting(trace: ImportedTrace): Lead | null {
   const learners = listLearners(trace);

@@ -187,9 +187,10 @@ function findLoggedForgetting({ trace, violation, step, earlier }: Context): Lik
 }
 
 /**
- * Returns the advice for a peer that answered a request after deleting the instance. If the
- * deletion came too early, the advice begins with that, because refusing requests below Min() does
- * not help a peer that deletes an instance above Min().
+ * Returns the advice for a peer that answered a request after deleting the instance. The usual
+ * advice is to refuse requests below Min(), the point below which instances may be forgotten. That
+ * does not help a peer that deleted the instance too early, so in that case the advice begins with
+ * the early deletion.
  */
 function describeForgetting(trace: ImportedTrace, deletion: ImportedStep): string {
   const answered = `${getPeerName(trace, deletion.peer)} answered a request${formatSlotSuffix(trace, deletion.position)} after it had forgotten its state there ${citeLines(trace, deletion.line)}`;
@@ -199,8 +200,8 @@ function describeForgetting(trace: ImportedTrace, deletion: ImportedStep): strin
 }
 
 /**
- * Returns the peers that cannot have called Done for a deleted instance, because they had decided
- * neither that instance nor a later one.
+ * Returns the peers that had decided neither the deleted instance nor a later one. They cannot have
+ * called Done to declare the instance applied, which every peer must do before it may be deleted.
  */
 function listUndecidedPeers(
   { steps, names, isMerged }: ImportedTrace,
@@ -217,8 +218,8 @@ function listUndecidedPeers(
 }
 
 /**
- * Suggests garbage collection as the cause if an acceptor has lost its vote in an instance for
- * which all peers may have called Done.
+ * Suggests garbage collection as the cause if an acceptor has lost its vote in an instance that may
+ * have been due for deletion. That is so if every peer has decided that instance or a later one.
  */
 function findLostVote(context: Context): LikelyCause | null {
   const { trace, violation, step, earlier } = context;
@@ -439,8 +440,8 @@ function describeStateLoss(context: Context): LikelyCause | null {
 }
 
 /**
- * Finds a promise for all slots that left out a vote, which then let its ballot propose a value
- * other than the chosen one.
+ * Finds a Multi-Paxos promise that omitted one of its acceptor's votes, so that the promised ballot
+ * then proposed a value other than the chosen one.
  */
 function findSilentPromise(
   { protocol, steps }: ImportedTrace,

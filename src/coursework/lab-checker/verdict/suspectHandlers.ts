@@ -42,9 +42,9 @@ export function findSuspectHandler(
 }
 
 /**
- * Blames the prepare handler for a vote below the promise, if the acceptor promised a low ballot in
- * between. Even a correct accept handler accepts a low ballot once the prepare handler has lowered
- * the promise.
+ * Blames the prepare handler for a vote below the acceptor's promise, if the acceptor promised a
+ * low ballot between that promise and the vote. Even a correct accept handler accepts a low ballot
+ * once the prepare handler has lowered the promise.
  */
 function suspectLoweredPromise(
   trace: ImportedTrace,

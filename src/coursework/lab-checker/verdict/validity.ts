@@ -25,13 +25,17 @@ import {
 import type { CheckedRun } from './verdictText.ts';
 
 /**
- * What a run shows about validity: whether each decided value has a `start` line. Most values
- * without one give only a warning, because a correct library may decide no-ops, or retry a value.
+ * What a run shows about validity: whether each decided value has a `start` line, which logs that
+ * the application proposed it. A value without one usually gives only a warning, because a correct
+ * library may decide no-ops, or retry a value.
  */
 export interface Validity {
   readonly status: 'ok' | 'warning' | 'violation' | 'unchecked';
   readonly message: string;
-  /** The first decision of a value that nobody started. Null if the status is `ok` or `unchecked`. */
+  /**
+   * The first decision of a value that the application never proposed with Start. It is null if the
+   * status is `ok` or `unchecked`.
+   */
   readonly unstarted: UnstartedDecision | null;
 }
 
@@ -42,7 +46,10 @@ interface UnstartedDecision extends LineLocation {
 
 type Decision = ImportedStep & { readonly position: number; readonly value: string };
 
-/** Checks validity, and adds a violation of it to the run's others. */
+/**
+ * Checks validity (that every decided value was proposed), and returns the run with the result. A
+ * violation of validity is also added to the run's other violations.
+ */
 export function withValidity(
   run: CheckedRun,
   files: readonly ImportedFile[],
@@ -117,9 +124,9 @@ interface MisplacedValue {
 }
 
 /**
- * Finds the first of these decisions whose value was started for another instance, and can be
- * neither a no-op nor a retry after losing that instance. Returns null for a protocol with a
- * leader, because a leader assigns the slots itself.
+ * Finds the first of these decisions whose value the application proposed for a different instance.
+ * A decision does not count if it could be a no-op, or a retry of a value that lost its own
+ * instance. Returns null for a protocol with a leader, because a leader assigns the slots itself.
  */
 function findMisplaced(
   { trace, checkResult }: CheckedRun,
@@ -228,8 +235,9 @@ const findStart = (
 ): ImportedStep | undefined => (starts.get(slot)?.get(value) ?? starts.get(null)?.get(value))?.[0];
 
 /**
- * Whether `start` lines may be missing from the log. A start precedes its decision, so a truncated
- * file matters only if the decision may come from another file.
+ * Whether `start` lines, which log the application's proposals, may be missing from the log. A
+ * proposal is logged before its decision, so a truncated file matters only if the decision may come
+ * from another file.
  */
 function mayLackStarts({ trace, reading }: ImportedRun): boolean {
   const hasTruncatedPeer = trace.isMerged && Boolean(reading?.truncatedFiles.length);

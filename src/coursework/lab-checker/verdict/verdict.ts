@@ -84,8 +84,9 @@ export interface RunVerdict {
   /** A sentence such as "Checked 8 of 10 properties on 98 events." */
   readonly checkSummary: string;
   /**
-   * The result of checking that every decided value was started. Unless validity is violated, it is
-   * listed in neither `checked` nor `unchecked`, and has no effect on `verdict`.
+   * The result of checking that every decided value was proposed by the application. Unless
+   * validity is violated, it is listed in neither `checked` nor `unchecked`, and has no effect on
+   * `verdict`.
    */
   readonly validity: Validity;
   readonly assumptions: readonly string[];

@@ -154,9 +154,9 @@ export function listNotes(
 }
 
 /**
- * Returns a note that explains why the leaders' promises and adopted votes could not be checked, or
- * null. It applies only to DSLabs logs, whose users can expect these checks without declaring
- * anything.
+ * Returns a note on why the checker could not verify that leaders had a majority of promises and
+ * adopted the highest vote, or null. It applies only to DSLabs logs, whose users can expect these
+ * checks without declaring their log complete.
  */
 function describeUncheckedLeaders({ trace, reading, checkResult }: CheckedRun): string | null {
   const gap = reading?.messageGap;

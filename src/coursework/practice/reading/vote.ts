@@ -23,8 +23,8 @@ export interface VoteReading {
    */
   readonly order?: 'value first' | 'assumed';
   /**
-   * The entry's form, if only a separator can show where it ends: 'bare pair' for `1 x`, or
-   * 'fields' for `n_a=1 v_a=x`.
+   * The entry's form, if it is one whose end may be unclear without a separator: 'bare pair' for `1
+   * x`, or 'fields' for `n_a=1 v_a=x`.
    */
   readonly form?: 'bare pair' | 'fields';
   readonly hasPromise?: boolean;

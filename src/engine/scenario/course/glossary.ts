@@ -12,9 +12,9 @@ export interface GlossaryEntry {
 }
 
 /**
- * Every term that the course teaches. In captions, a capitalized name such as Done matches only if
- * it is not written in lower case. The definitions are kept separately in `definitions.ts` and
- * downloaded later, because every screen needs the names at once.
+ * Every term that the course teaches. A capitalized term such as "Done" does not match the everyday
+ * lower-case word in a caption. The definitions are in `definitions.ts` and are downloaded later,
+ * because only the names are needed as soon as a screen opens.
  */
 export const GLOSSARY: readonly GlossaryEntry[] = [
   { term: 'consensus', synonyms: ['agreement'], lesson: 1 },

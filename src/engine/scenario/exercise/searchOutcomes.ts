@@ -21,8 +21,9 @@ const MAX_STEPS = 3000;
 const MAX_FIRINGS = 3;
 
 /**
- * The actions that an exercise may allow for the search to apply. The search never actually tries a
- * drop, because leaving the message in flight reaches the same outcomes.
+ * The kinds of action that the search supports. It cannot be used for an exercise that allows any
+ * other kind. It never actually tries a drop, because leaving the message in flight reaches the
+ * same outcomes.
  */
 const SEARCHED_VERBS: readonly ActionVerb[] = ['deliver', 'drop', 'fire', 'kill', 'restart'];
 
@@ -118,7 +119,7 @@ const isAboutChoices = ({ goal, timers }: Challenge): boolean =>
 
 /**
  * Returns a function that records a snapshot and reports whether its state is new to the search. A
- * state is not new if an earlier state was the same, apart from having additional messages in
+ * state is not new if an earlier state was the same, or differed only by having more messages in
  * flight.
  */
 function createVisitedSet(): (snapshot: Snapshot) => boolean {

@@ -13,8 +13,8 @@ import { playUntilHarm, type RunPoint } from './runPoint.ts';
 import type { SearchBounds } from './types.ts';
 
 /**
- * One in the sequence of searches that answers "Is it still safe?". Its limits count states and
- * walks rather than time, so every computer gives the same answer.
+ * One of the searches that the *Is it still safe?* check runs in sequence. It is limited by numbers
+ * of states and random walks rather than by time, so every computer gives the same answer.
  */
 export interface LadderSearch extends Pick<SmallSearch, 'title' | 'start' | 'walks'> {
   readonly from: RunPoint;

@@ -44,7 +44,8 @@ const MAX_TIME = msToMicros(MAX_TIME_MS);
 /**
  * Replays a run as a generator, so that callers can do it in chunks. An impossible event ends the
  * replay with a reason instead of throwing.
- * @param advance applies an event and returns the next snapshot; lets a branch record the replay
+ * @param advance applies an event and returns the next snapshot. A caller can supply its own to
+ *   record the replay in a branch of the run's history.
  */
 export function* replayRunPath(
   run: Run,
