@@ -4,7 +4,7 @@ import { useDownload } from '../hooks/useDownload.ts';
 interface DownloadedProps<Module> {
   /** Imports the module. It must be the same function on every render. */
   load(): Promise<Module>;
-  /** Closes whatever needed the module, if the download fails. */
+  /** Called if the download fails. It should close the part of the UI that needed the module. */
   onFailure(): unknown;
   children(module: Module): ReactNode;
 }

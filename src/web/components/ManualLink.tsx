@@ -2,7 +2,10 @@ import type { ReactNode } from 'react';
 import { LAB_GUIDE } from '#coursework/lab-checker/labGuide';
 import { isSingleFile } from '../services/scenarios/bundledFiles.ts';
 
-/** Whether the manual is beside this page. The single file and the development server lack it. */
+/**
+ * Whether the manual's pages are served along with the app. The single-file build and the
+ * development server do not include them.
+ */
 export const hasManual = (): boolean => import.meta.env?.PROD === true && !isSingleFile();
 
 interface ManualLinkProps {
@@ -21,7 +24,10 @@ export function ManualLink({ page = 'index', children }: ManualLinkProps): React
   );
 }
 
-/** Renders a message of the lab checker, and links its mention of the manual if it has one. */
+/**
+ * Renders a message from the lab checker. If the message mentions the manual's lab guide, that
+ * mention becomes a link.
+ */
 export function TextWithManualLink({ text }: { readonly text: string }): ReactNode {
   const at = text.indexOf(LAB_GUIDE);
   if (at < 0) return text;

@@ -11,8 +11,8 @@ import './positionSlider.css';
 const THUMB_WIDTH = 16;
 
 /**
- * Returns the index of the event at which the playing run will become idle, if the timeline has
- * already simulated that far ahead. Otherwise it returns 0.
+ * Returns the index of the event at which the playing run will become idle. The timeline simulates
+ * ahead of playback, and this returns 0 unless that simulation has reached the idle point.
  */
 function useForecastEnd(): number {
   const records = useSessionPart('record');

@@ -16,7 +16,7 @@ interface RichTextProps {
    */
   readonly isAboutRun?: boolean;
   /**
-   * The values that a word with markup can refer to, which makes the word a coloured chip. A
+   * The values to show as coloured chips when the text has them in bold, emphasis or code markup. A
    * value's index selects its colour. By default, these are the current run's values.
    */
   readonly values?: readonly string[] | undefined;

@@ -28,7 +28,7 @@ import './clickLabel.css';
 /** The smallest font size of the tooltip, in px. `MARGIN` is in px too. */
 const MIN_FONT_SIZE = 14;
 const MARGIN = 8;
-/** The maximum width of the tooltip, in em. The two constants below are in em too. */
+/** The maximum width of the tooltip, in em. `ROOM_BELOW` and `ROOM_ABOVE_DIAGRAM` are in em too. */
 const MAX_WIDTH = 23;
 const ROOM_BELOW = 8;
 const ROOM_ABOVE_DIAGRAM = 7;
@@ -63,9 +63,9 @@ function setSubject(by: 'pointed' | 'focused', target: EventTarget | null): void
 }
 
 /**
- * Returns the position and size of the explanatory tooltip, kept inside the window. It goes above
- * the subject's diagram if one is given and there is space. Otherwise it preferably goes below the
- * subject, because the label that previews a click appears above.
+ * Returns the position and size of the tooltip that explains `element`, kept inside the window. The
+ * tooltip goes above `diagram` if that is given and there is space. Otherwise it preferably goes
+ * below the element, because the label that previews a click appears above the element.
  */
 function getPosition({ element, parts = [], diagram }: ReasonSubject): CSSProperties {
   // In a low window, a card below its cell would cover all the other rows of a grid.

@@ -18,7 +18,8 @@ export const getLastPageFocus = (): HTMLElement | SVGElement | null => lastPageF
 
 /**
  * Focuses `to`, which may be an element that has replaced `from`. If `from` was focused with the
- * mouse, `to` is treated the same way, so that key presses keep going to the page's shortcuts.
+ * mouse, `to` is recorded as focused with the mouse too. Key presses then keep going to the page's
+ * shortcuts instead of activating `to`.
  */
 export function restoreFocus(
   to: HTMLElement | SVGElement | null,

@@ -21,9 +21,9 @@ const getDistance = ({ x, y }: Point, box: DOMRect): number =>
 
 /**
  * Keeps a tooltip open and in place while the mouse moves towards it and over it, so that it can be
- * read with a screen magnifier. The tooltip ignores pointer events, because the content under it
- * must stay clickable. It is released when the mouse stops over such content that has its own
- * explanation.
+ * read with a screen magnifier. The tooltip ignores pointer events, because the elements under it
+ * must stay clickable. If the mouse stops over one of those elements that has its own explanation,
+ * the tooltip is no longer kept open.
  * @param subject the hovered element and its explanation
  * @returns the tooltip that is being kept open, if any, and a function that releases it
  */

@@ -17,8 +17,8 @@ export function useRecycledKeys<Id>(
   const hasFocus = Boolean(container.current?.contains(document.activeElement?.parentNode ?? null));
   let highestKey = previous.keys.reduce((a, b) => Math.max(a, b), 0);
   /**
-   * The index, in the previous list, of the first item after those whose keys have been kept or
-   * reused so far.
+   * The index of the next item in the previous list whose key a new item might reuse. It comes
+   * after every item whose key has been kept or reused so far.
    */
   let next = 0;
   const keys = ids.map((id) => {

@@ -29,7 +29,7 @@ export function useNextViolation(): Violation | null {
 
 /**
  * Returns the most serious kind of safety violation up to the playback position, or null if there
- * is none. A wrong outcome is more serious than a broken rule.
+ * is none. A wrong outcome, such as two chosen values, is more serious than a broken protocol rule.
  */
 export function useViolationKind(): PropertyKind | null {
   return useSession(({ snapshot }) => getMainViolation(snapshot.violations)?.kind ?? null);

@@ -7,8 +7,8 @@ import type { SlideDisplay } from './useSlideDisplay.ts';
 
 /**
  * Shows the state machines of the server that the slide names, with the transitions that they took
- * since the previous slide. On the run's other slides they are hidden but still take up their
- * space, so that the diagrams do not move.
+ * since the previous slide. On a slide that names no server, they are hidden but still take up
+ * their space, so that the diagrams do not move.
  */
 export function SlideMachines({ options, seq }: SlideDisplay): ReactNode {
   const firstEvent = useSession(findFirstEvent);

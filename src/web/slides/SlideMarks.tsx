@@ -22,8 +22,8 @@ export function NewRunMark({ showsBug }: Pick<SlideOptions, 'showsBug'>): ReactN
 }
 
 /**
- * A "Trying an idea" label that names the protocol bugs enabled in the run. `showsBug` can hide the
- * bugs that the run starts with, but a bug that is enabled during the run is always named.
+ * A "Trying an idea" label that names the protocol bugs enabled in the run. If `showsBug` is false,
+ * it omits the bugs that the run starts with. A bug that is enabled during the run is always named.
  */
 export function IdeaMark({ showsBug }: Pick<SlideOptions, 'showsBug'>): ReactNode {
   const initial = useSession(({ scenario }) => scenario.cluster.broken);

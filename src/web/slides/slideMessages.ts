@@ -119,8 +119,8 @@ const isNotable = ({ world }: Snapshot, options: SlideOptions, one: DrawnMessage
 /**
  * Returns the messages to draw during the transition between two slides. The next slide's messages
  * appear once they are sent, and the previous slide's stay until they arrive. Messages that are
- * both sent and received in between are drawn too, unless the next slide leaves out some of its
- * own.
+ * both sent and received in between are drawn too, unless the next slide has more messages in
+ * flight than it draws.
  */
 export function selectMovingMessages(
   frame: Snapshot,

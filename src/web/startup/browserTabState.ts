@@ -47,9 +47,10 @@ function callWhenQuiet(): void {
 }
 
 /**
- * Returns the saved tab state to restore, or null. After a reload, this tab's state is always
- * restored. Otherwise nothing is restored if the URL asks for specific content (`isAsked`). It is a
- * separate function so that the small start-up script can import it without the code that saves.
+ * Returns the saved tab state to restore, or null. After a reload at the URL at which it was saved,
+ * this tab's state is always restored. Otherwise nothing is restored if the URL asks for specific
+ * content (`isAsked`). It is a separate function so that the small start-up script can import it
+ * without the code that saves.
  */
 export function loadTabState(isAsked: boolean): string | null {
   const tabSession = tabStorage.read(SESSION);

@@ -18,8 +18,9 @@ export function BackToLatestButton(): ReactNode {
 }
 
 /**
- * The *Go there* button, which jumps to the round of the selected slot. It is needed while the
- * *Details* panel is open, because clicking a slot then only selects it.
+ * The *Go there* button, which jumps to the part of the run in which the servers worked on the
+ * selected slot. It is needed while the *Details* panel is open, because clicking a slot then only
+ * selects it.
  */
 export function GoThereButton(): ReactNode {
   const { goToSlot } = useSessionPart('visits');

@@ -10,9 +10,9 @@ import { RunCaption } from '../RunCaption.tsx';
 
 /**
  * The caption shown during a puzzle. It normally describes how Paxos coped with the player's
- * faults. At the end of a run that settles the puzzle, it explains what that run shows. Unlike the
- * sandbox's caption, it offers no buttons that fix a stuck request, because those are not moves in
- * a puzzle.
+ * faults. Once the puzzle is solved or its answer is revealed, the caption at the end of the run
+ * explains what the run shows. Unlike the sandbox's caption, it offers no buttons that fix a stuck
+ * request, because those are not moves in a puzzle.
  */
 export function PuzzleCaption({ puzzle }: { readonly puzzle: OpenPuzzle }): ReactElement {
   const { beforeReplay, help } = useStore(useSessionPart('puzzleGame').store);

@@ -52,9 +52,9 @@ export interface ClusterOptions {
    */
   readonly insistsOnPills: boolean;
   /**
-   * The number of arrows above which the diagram counts as crowded, and labels first try to fit
-   * without rerouting their arrows. In a crowded diagram another route is no clearer, and searching
-   * all routes would slow down every step.
+   * The number of arrows above which the diagram counts as crowded. The layout then first tries to
+   * place each label without rerouting its arrow. In a crowded diagram another route is no clearer,
+   * and searching all routes would slow down every step.
    */
   readonly maxSparseArrows: number;
   /**
@@ -84,8 +84,9 @@ export interface ClusterOptions {
    */
   readonly quorumWaist: number;
   /**
-   * Whether a partition's line makes a quorum's label ambiguous, as a second quorum's outline does.
-   * The label then names the quorum's servers, unless it is inside their outline.
+   * Whether a quorum's label counts as ambiguous when a partition's line is drawn, because it could
+   * describe one side of the partition. An ambiguous label names the quorum's servers, unless it is
+   * inside their outline.
    */
   readonly partitionCountsAsGround: boolean;
   /**
@@ -95,8 +96,8 @@ export interface ClusterOptions {
   readonly reservesArrowMiddles: boolean;
 
   /**
-   * The maximum number of links for which those without a message are still drawn as lines. More
-   * would clutter the diagram.
+   * The maximum number of links between servers for the diagram to draw the idle ones, which carry
+   * no message. With more links, those lines would clutter the diagram.
    */
   readonly maxIdleLinks: number;
   /**

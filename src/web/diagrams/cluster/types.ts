@@ -16,7 +16,7 @@ export interface TextPart {
   readonly kind?: 'term' | 'strong' | 'value' | 'dots';
   /** The index of the colour style for a value's badge, or null for the no-op. */
   readonly styleIndex?: number | null;
-  /** Whether this part always starts a new line when a note is wrapped. */
+  /** Whether this part always starts a new line when its text is wrapped. */
   readonly startsLine?: boolean;
   /** Whether this part may be left out when the card is too narrow for it. */
   readonly isOptional?: boolean;

@@ -38,9 +38,9 @@ export function useClusterModel(isBrief: boolean): { model: ClusterModel; slot: 
  */
 const START = 0.16;
 /**
- * How far before the middle of its label a message's dot waits while the run is paused, as a
- * fraction of its arrow. Playback pauses just as messages are sent, so the dot would otherwise be
- * at the sender.
+ * While the run is paused, a message's dot waits on its arrow just before the middle of its label.
+ * This is the distance between the two, as a fraction of the arrow. Playback pauses just as
+ * messages are sent, so the dot would otherwise be at the sender.
  */
 const STOP_OFFSET = 0.06;
 

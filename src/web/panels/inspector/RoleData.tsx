@@ -39,8 +39,8 @@ const HEIGHTS = { heardProgress: 3, tally: 1.7 };
 
 /**
  * Returns the height, in em, needed to show what the server has heard from others: their progress,
- * or its count of replies. The pseudo-code is read together with this, so it always leaves this
- * much space.
+ * or its count of replies. The reader needs this data to follow the pseudo-code, so the pseudo-code
+ * always leaves space for it.
  */
 export function getHeardHeight(snapshot: Snapshot, subject: ServerSlot, role: string): number {
   if (role === getForgettingRole(snapshot.protocol)) return HEIGHTS.heardProgress;
@@ -120,8 +120,8 @@ function Tally({ phase, replies, needed }: OpenTally): ReactElement {
 }
 
 /**
- * Shows the progress (Done or last applied slot) that this server has heard from each server. Those
- * values limit what it may forget.
+ * Shows how far each server has applied its log, as this server last heard. Those values limit
+ * which slots this server may forget.
  */
 function HeardProgress({ server }: { readonly server: Address }): ReactNode {
   const snapshot = useSession((state) => state.snapshot);

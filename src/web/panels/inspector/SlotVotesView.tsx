@@ -13,9 +13,9 @@ import './slotVotesView.css';
 const FIRST_BALLOTS_SHOWN = 5;
 
 /**
- * Returns the point in the run from which to read a slot's votes. While the user is revisiting a
- * slot's round, this is the point they came from. The revisit ends at the slot's first decision,
- * but later ballots may have had to adopt its value.
+ * Returns the point in the run from which to read a slot's votes. If the user has jumped back to
+ * watch the slot being decided, this is the point that they jumped from. That replay ends at the
+ * slot's first decision, so it would miss later ballots that had to adopt the value.
  */
 const getLastKnown = (state: SessionState): Pick<SessionState, 'snapshot' | 'eventIndex'> =>
   (state.lookBack.round && state.visitOrigin) ?? state;

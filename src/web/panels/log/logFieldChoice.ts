@@ -3,8 +3,9 @@ import { getConfigurationChanges } from '#engine/snapshot/configurations';
 import type { LogFieldId } from '../../diagrams/log/model/logSource.ts';
 
 /**
- * All the fields (pieces of server state) that the sandbox's log can show, in display order. A
- * cause comes before its result, so Done precedes Min.
+ * All the pieces of server state that the sandbox's log can show, in display order. A cause comes
+ * before its result, so the highest applied slot (`done`) precedes the garbage-collection point
+ * (`min`).
  */
 const ALL_FIELDS: readonly LogFieldId[] = [
   'promise',
@@ -30,8 +31,8 @@ export interface FieldSettings {
 }
 
 /**
- * Returns the fields (pieces of server state, such as Done and the store) that the sandbox's log
- * shows, given the user's settings.
+ * Returns the pieces of server state, such as the key/value store, that the sandbox's log shows
+ * with the user's settings.
  */
 export function listLogFields(
   state: SessionState,
@@ -50,9 +51,9 @@ export const isEssentialField = (id: LogFieldId, { toggled, isDetailed }: FieldS
   !isDetailed || BASIC_FIELDS.includes(id) || toggled[id] === true;
 
 /**
- * Whether a field is relevant to what is happening, so that the log shows it by default. The
- * `window` field is relevant after a reconfiguration, because it explains when that takes effect.
- * Any other field is relevant while the slide highlights it.
+ * Whether a piece of server state is relevant to what is happening, so that the log shows it by
+ * default. The proposal window (`window`) is relevant after a reconfiguration, because it explains
+ * when that takes effect. Anything else is relevant while the slide highlights it.
  */
 function isTopic(id: LogFieldId, { snapshot, lesson }: SessionState): boolean {
   if (id === 'window') return getConfigurationChanges(snapshot).length > 0;

@@ -22,7 +22,7 @@ type LogOffer = keyof typeof LOG_OFFER_LABELS;
 
 /**
  * Returns the action that a click on a slot in the log offers, such as proposing a value or going
- * to the slot's round. Null if there is none.
+ * to the part of the run that decided the slot. Null if there is none.
  * @param server the server of the clicked cell, or null if the slot's number was clicked
  * @param isInPuzzle whether a puzzle is open. Proposing is not a puzzle move, so it is not offered
  *   then.

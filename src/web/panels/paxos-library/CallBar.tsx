@@ -16,13 +16,18 @@ const MAX_SERVER_BUTTONS = 5;
 
 interface CallBarProps {
   /**
-   * Whether the form is among the page's main controls instead of inside a panel. There, *Start* is
-   * always the primary button. In a panel, it is primary only until the run has something to play.
+   * Whether the form is among the page's main controls instead of inside a panel. Among the main
+   * controls, *Start* is always the primary button. In a panel, it is primary only until the run
+   * has something to play.
    */
   readonly isOnFrame?: boolean;
 }
 
-/** Calls Start, Status or Done of the MIT lab's Paxos library at one server, and shows that server's Min and Max. */
+/**
+ * The form that calls `Start`, `Status` or `Done` of the MIT lab's Paxos library at one server. It
+ * also shows that server's `Min()` and `Max()`: the first instance that it keeps and the highest
+ * that it knows of.
+ */
 export const CallBar = memo(function CallBar({ isOnFrame = false }: CallBarProps): ReactElement {
   const { server, seq, value, askedSeq, error, pick, change, call } = useCallForm();
   const isStartPrimary = useIsNewRun() || isOnFrame;
@@ -112,7 +117,11 @@ function ServerChoice({ chosen, onPick }: ServerChoiceProps): ReactElement {
   );
 }
 
-/** What a server's Min() and Max() return. Max is -1 until the server has heard of an instance, as in the lab. */
+/**
+ * Shows what the MIT lab's `Min()` and `Max()` return at a server: the first instance that it keeps
+ * and the highest that it knows of. As in the lab, `Max()` is -1 until the server has heard of an
+ * instance.
+ */
 function Bounds({ server }: { readonly server: Address }): ReactElement {
   const { firstKept, lastHeard } = useSession(
     useShallow(({ snapshot }) => getLogProgress(snapshot, server)),

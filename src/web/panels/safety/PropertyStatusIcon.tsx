@@ -1,9 +1,9 @@
 import type { PropertyView } from '#engine/session/views/safety';
 
 /**
- * The icon for a safety property's status. The states differ by shape: a ticked circle (holds), an
- * outlined triangle (a broken rule), a filled triangle (a violated outcome) and an empty ring
- * (untested).
+ * The icon for a safety property's status. Each status has its own shape: a ticked circle (holds),
+ * an outlined triangle (a broken protocol rule), a filled triangle (a violated guarantee, such as
+ * agreement) and an empty ring (untested).
  */
 export function PropertyStatusIcon({
   state,

@@ -129,9 +129,9 @@ export function layoutRow(
 }
 
 /**
- * Returns the left edge of the state that is drawn above a machine's usual path. A state that leads
- * back to the path is centred between where it leaves and rejoins the path. An alternative final
- * state goes above the usual final state.
+ * Returns the left edge of the state that is drawn above a state machine's usual path. If that
+ * state leads back to the path, it is centred between the states at which the detour leaves and
+ * rejoins the path. If it is an alternative final state, it goes above the usual final state.
  */
 function findLeftEdge(
   { fork, join }: RowStates,

@@ -54,8 +54,8 @@ const GAP_SHARE = 0.2;
 const TITLE_WIDTH = { short: 9.6, withMenu: 11, long: 17.5 };
 const NAME_GAP = 0.6;
 /**
- * The width, in em, of the words that precede a transition's reason. They are "S2 promises 1.S3: "
- * with a verb, and "S2: " without one.
+ * The width, in em, of the text that precedes a transition's reason. That text is like "S2 promises
+ * 1.S3: " if the transition has a verb, and like "S2: " if it does not.
  */
 const ACTION_WIDTH = { withVerb: 8.5, withoutVerb: 2 };
 /**

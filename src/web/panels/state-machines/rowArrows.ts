@@ -9,13 +9,13 @@ type Move = readonly [from: PlacedState, to: PlacedState];
 
 /**
  * How far from the end of a state's box an arrow meets the box, in em. `arc` is for arrows to or
- * from the state above the path. `jump` is for arrows that skip states, which pass outside those
- * arcs.
+ * from the state drawn above the state machine's usual path. `jump` is for arrows that skip states,
+ * which pass outside those arcs.
  */
 const INSET = { arc: 1.1, jump: 0.4 };
 /**
- * The minimum length, in em, of the horizontal part of an arrow to or from the state above the
- * path. It has to fit the arrow's corner and its head.
+ * The minimum length, in em, of the horizontal part of an arrow to or from the state drawn above a
+ * state machine's usual path. It has to fit the arrow's corner and its head.
  */
 const MIN_ARC_RUN = 0.9;
 /**
@@ -45,9 +45,9 @@ export function getRowArrows(
   }
 
   /**
-   * Returns a key for the position that an arrow occupies. Each side of the state above the path
-   * has space for one arrow, so the transition just taken replaces the usual arrow with the same
-   * key.
+   * Returns a key for the position that an arrow occupies. The state drawn above the usual path has
+   * space for only one arrow on each side. The transition just taken therefore replaces the usual
+   * arrow with the same key.
    */
   function getTrack([from, to]: Move): string {
     const isArc = from === above || to === above;

@@ -37,8 +37,9 @@ export function fillStripPlaces(
 }
 
 /**
- * Returns a role's state machine together with its servers' badges. If the followed server's
- * proposer only learned the decision, that transition is replaced by the note "did not propose".
+ * Returns a role's state machine together with its servers' badges. If the proposer of the server
+ * in `options.subject` only learned the decision, its last transition is replaced by the text "did
+ * not propose".
  */
 export function occupyRole(
   view: StripRole,

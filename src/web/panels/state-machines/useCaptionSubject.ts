@@ -2,7 +2,9 @@ import { useShallow } from 'zustand/react/shallow';
 import { getCaptionSubject, type StripSubject } from '#engine/session/views/subject';
 import { useSession } from '../../hooks/useSession.ts';
 
-/** The server and the events that the caption of a run without slides is about. */
+/**
+ * Returns the server and the events that the current caption is about, in a run that has no slides.
+ */
 export function useCaptionSubject(): StripSubject {
   return useSession(useShallow(getCaptionSubject));
 }

@@ -9,8 +9,9 @@ export interface ChartRole extends StripRole {
 }
 
 /**
- * Returns the roles for the full statecharts. Unlike in `useStripRoles`, a role that has not just
- * taken a transition keeps its most recent one while the run is paused.
+ * Returns each role's state and last transition for the full statecharts. While the run is paused,
+ * a role that has not just taken a transition shows its most recent one, which `useStripRoles`
+ * would leave out.
  */
 export function useChartRoles(subject: StripSubject): readonly ChartRole[] {
   // Looking further back replays many events, which would slow down a playing run.

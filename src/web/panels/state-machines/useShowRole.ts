@@ -7,7 +7,10 @@ export interface ServerRoleChoice {
   readonly role: string;
 }
 
-/** Returns a function that pins a server's role, and shows it in the Inspector. */
+/**
+ * Returns a function that selects a server and one of its roles, and shows that role in the
+ * Inspector.
+ */
 export function useShowRole(): (choice: ServerRoleChoice, as: 'code' | 'chart') => void {
   const { layout, pickRole } = usePageSession();
   const pickServer = usePickServer();

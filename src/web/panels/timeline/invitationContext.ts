@@ -3,7 +3,10 @@ import type { TimelineDrawing } from '../../diagrams/timeline/view/Timeline.tsx'
 
 export interface Invitation {
   render(drawing: TimelineDrawing): ReactNode;
-  /** Hides the invitation. It is called once the user has clicked a message or a lane. */
+  /**
+   * Hides the hint that invites the user to click on the timeline. It is called once the user has
+   * clicked a message or a server's line.
+   */
   dismiss(): void;
 }
 

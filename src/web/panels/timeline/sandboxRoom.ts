@@ -3,8 +3,8 @@ import { SANDBOX_ROOM, type TimelineRoom } from '../../diagrams/rowScale.ts';
 import { isDrawnWhole } from '../../diagrams/timeline/model/wholeRunTimeline.ts';
 
 /**
- * The timeline's space settings for a run that is not divided into bands (sections for its rounds).
- * Such a run has no titles, brackets or vote counts, so the lanes get that space.
+ * The timeline's space settings for a run that is not divided into a section for each Paxos round.
+ * Such a run has no titles, brackets or vote counts, so the servers' rows get that space.
  */
 const ROOM_WITHOUT_BANDS: TimelineRoom = {
   ...SANDBOX_ROOM,

@@ -24,8 +24,8 @@ import type { Command } from '../../services/commands/command.ts';
 import { getCommand } from '../../services/commands/command.ts';
 
 /**
- * What the timeline's context menu is about: a message's arrow, a moment on a lane, an event (from
- * a note or marker), or a server (from its name).
+ * What the timeline's context menu is about: a message's arrow, a moment on a server's or client's
+ * line, an event (from its annotation or marker), or a server (from its name).
  */
 export type TimelineMenuSubject =
   | Extract<TimelineTarget, { readonly kind: 'arrow' | 'lane' }>

@@ -31,10 +31,10 @@ export const isInStep = (message: TracedMessage, first: number, last: number): b
 
 /**
  * Returns how prominently a slide's timeline draws a message, or whether it leaves the message out.
- * The first rule below that applies decides.
- * @param matters whether a routine message, such as a heartbeat, is significant here. It is if it
- *   caused a drawn message or a change of status, or if it is needed to explain a change that the
- *   user made.
+ * The function checks its rules in order, and the first that applies decides.
+ * @param matters whether a routine message, such as a heartbeat, is significant here. It is
+ *   significant if it caused a drawn message or a change of status, or if it is needed to explain a
+ *   change that the user made.
  */
 export function getEmphasis(
   message: TracedMessage,

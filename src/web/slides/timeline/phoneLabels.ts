@@ -28,8 +28,8 @@ export function shortenForPhone(
 
   /**
    * Whether to leave out a prepare's arrow to make space for the label of its reply. This applies
-   * once a highlighted reply that reports a vote has arrived, because another arrow then follows
-   * it.
+   * to a highlighted reply that reports a vote. The space is needed once that reply has arrived,
+   * because another arrow then follows it.
    */
   function givesWay({ focus, end }: TimelineArrow): boolean {
     const reply = model.arrows.find(
@@ -59,8 +59,8 @@ function shortenAnswer(lines: readonly Label[]): readonly Label[] {
 }
 
 /**
- * Removes the ballot from a message's label. If more lines follow, a colon replaces the ballot,
- * because the label would otherwise read "promise nothing".
+ * Removes the ballot from a message's label. If the label has more lines, a colon replaces the
+ * ballot, so that it reads "promise: nothing" and not "promise nothing".
  */
 function omitBallot(lines: readonly Label[]): readonly Label[] {
   const [name = [], ...rest] = omitParts(lines, 'tag');

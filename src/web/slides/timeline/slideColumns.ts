@@ -19,9 +19,9 @@ import { listViewerDrops } from './whatIfMessages.ts';
 
 /**
  * Builds a slide's timeline in the *Ballots* or *Instances* view, which draw columns instead of
- * arrows. Returns null if the slide uses arrows. If the user has changed the run, it also switches
- * to *Ballots* once a competing ballot begins, unless they dropped a message, which needs its
- * arrow.
+ * arrows. Returns null if the slide uses arrows. A slide that uses arrows switches to *Ballots* if
+ * the user has changed the run and a competing ballot has begun. It keeps its arrows if the user
+ * dropped a message, because that message needs one.
  * @param leftAtEvent the event at which the user left the script, by changing the run or starting
  *   an exercise
  */
@@ -117,8 +117,9 @@ function getMarkedLane({ message, from, to }: TracedMessage): Address {
 }
 
 /**
- * Returns the column of the *Instances* view that a message belongs to. That is the column in which
- * it let a server catch up, or else the first column of its slot that ends after it was sent.
+ * Returns the column of the *Instances* view that a message belongs to. A decision that let a
+ * server catch up belongs to the column for that catch-up. Any other message belongs to the first
+ * column of its slot that ends after the message was sent.
  */
 function findColumnOf(traced: TracedMessage, columns: readonly Column[]): Column | undefined {
   const { message, sentEventIndex, endEventIndex } = traced;

@@ -49,9 +49,8 @@ export function withRounds(model: TimelineModel, slide: TimelineSlide): Timeline
 }
 
 /**
- * Marks a band (the section of the timeline that shows one round) as still running if the round has
- * a message in flight. A script may deliver that message at any time, so the round has not failed
- * yet.
+ * Marks the timeline's section for one Paxos round as still running if the round has a message in
+ * flight. A script may deliver that message at any time, so the round has not failed yet.
  */
 function markIfRunning(band: Band, { snapshot }: TimelineSlide): Band {
   const { subject } = band;
@@ -103,9 +102,9 @@ function listPhases(
 }
 
 /**
- * Returns a ★ note for the vote that completes an accept phase's majority, even if the slide does
- * not highlight that vote. The note has no text, so it appears only together with the phase's vote
- * count.
+ * Returns a ★ annotation for the vote that completes an accept phase's majority, even if the slide
+ * does not highlight that vote. The annotation has no text, so it appears only together with the
+ * phase's vote count.
  */
 function markChoosingVote(
   { kind, tally }: TimelinePhase,
@@ -131,8 +130,8 @@ const awaitsPromise = (
   arrows.some(({ id, status }) => messageIds.includes(id) && status === 'pending');
 
 /**
- * Removes the slot from the labels of arrows and notes, where the title of their round already
- * names it.
+ * Removes the slot number from the labels of arrows and annotations, where the title of their Paxos
+ * round already names it.
  */
 function omitTitledSlots(
   model: TimelineModel,

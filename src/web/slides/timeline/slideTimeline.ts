@@ -51,8 +51,8 @@ const MAX_PAST_MESSAGES = 24;
 const MAX_ROOMY_LANES = 5;
 
 /**
- * The kinds of notes that the timeline keeps when it is beside the log. Notes on a server's state
- * in a slot are left out, because the log shows that.
+ * The kinds of annotations that the timeline keeps when it is beside the log. Annotations on a
+ * server's state in a slot are left out, because the log shows that.
  */
 const NOTES_BESIDE_LOG: readonly NoteKind[] = [
   'crash',
@@ -63,7 +63,7 @@ const NOTES_BESIDE_LOG: readonly NoteKind[] = [
   'progress',
 ];
 
-/** The kinds of timeline notes that are still shown on a slide that hides its notes. */
+/** The kinds of timeline annotations that are still shown on a slide that hides its annotations. */
 const ESSENTIAL_NOTES: readonly NoteKind[] = ['crash', 'status', 'chosen'];
 
 /**
@@ -73,10 +73,10 @@ const ESSENTIAL_NOTES: readonly NoteKind[] = ['crash', 'status', 'chosen'];
 const WHAT_IF_MESSAGES = 3;
 
 /**
- * Returns the first event that the timeline treats as new on the current slide. That is the event
- * after the last slide that comes before the playback position, so a slide on which nothing happens
- * keeps the previous slide's events. Once the user has left the script, the focus follows the
- * latest few messages instead.
+ * Returns the first event that the timeline treats as new on the current slide. New events are
+ * those since the latest slide that is at an earlier event than the playback position. A slide on
+ * which nothing happens therefore keeps the previous slide's events. Once the user has left the
+ * script, the latest few messages count as new instead.
  */
 export function findFocusStep(
   { lesson, eventIndex, trace }: Pick<SessionState, 'lesson' | 'eventIndex' | 'trace'>,
@@ -211,9 +211,9 @@ export function buildSlideTimeline(
 }
 
 /**
- * Returns the event at which the oldest drawn message was sent that is still in flight although its
- * sender has crashed. The timeline must reach back to that event, or the crashed server would seem
- * to send the message.
+ * Finds the oldest drawn message that is still in flight although its sender has crashed, and
+ * returns the event at which it was sent. The timeline must reach back to that event, or the
+ * crashed server would seem to send the message.
  */
 function findSendBeforeCrash(
   { snapshot, sent }: TimelineSlide,
@@ -375,8 +375,9 @@ function isIdleClient(id: number, { options, sent }: TimelineSlide): boolean {
 }
 
 /**
- * Whether a timeline note belongs only to de-emphasized messages, and so can be left out beside the
- * log. An example is "proposes" at the start of a round whose arrows have no labels.
+ * Whether a timeline annotation belongs only to de-emphasized messages, and so can be left out
+ * beside the log. An example is "proposes" at the start of a Paxos round whose arrows have no
+ * labels.
  */
 function isAboutPaleMessages(
   { at, importance }: TimelineNote,
@@ -389,8 +390,8 @@ function isAboutPaleMessages(
 }
 
 /**
- * Whether a note is the "proposes" at the start of a round whose prepare labels the slide hides. On
- * a phone such a note is hidden too, because it may cover arrows.
+ * Whether a timeline annotation is the "proposes" at the start of a Paxos round whose prepare
+ * labels the slide hides. On a phone such an annotation is hidden too, because it may cover arrows.
  */
 function startsUnlabelledRound(
   { at, kinds }: TimelineNote,

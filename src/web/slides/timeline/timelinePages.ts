@@ -57,8 +57,8 @@ interface Run {
 const MAX_SIZES = 4;
 
 /**
- * The most titled rounds that consecutive slides may share in one timeline layout. With a third,
- * none would have space for its phase headings.
+ * The most Paxos rounds with titles that can be in one timeline layout, which consecutive slides
+ * share. With a third round, none would have space for its phase headings.
  */
 const MAX_ROUNDS = 2;
 
@@ -159,7 +159,8 @@ function getNeighbours(frames: readonly ScriptedFrame[], frame: ScriptedFrame): 
 
 /**
  * Takes as many of the first slides as can share one timeline layout, and returns the layout for
- * each. If only one slide fits, its layout is null unless it has titled rounds to widen.
+ * each. A slide that shares with no other gets null, unless its timeline has titled Paxos rounds
+ * that need extra width.
  */
 function fillPage(
   frames: readonly Frame[],

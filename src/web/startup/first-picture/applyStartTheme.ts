@@ -1,6 +1,8 @@
 import { getStartTheme, type StoredState } from './choosePicture.ts';
 
-/** Gives a page that the app does not render the theme that the user or the link has chosen. */
+/**
+ * Applies the theme that the user or the link has chosen to a page that the app does not render.
+ */
 export function applyStartTheme(stored: Pick<StoredState, 'preferences'>): void {
   const theme = getStartTheme(location.hash, stored);
   const system = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';

@@ -1,7 +1,7 @@
 /**
- * Shows only the applicable explanation in the message that appears when the app has not started.
- * An iframe that is sandboxed without `allow-same-origin` has no origin, so it can load neither the
- * app's script nor its styles.
+ * Chooses which explanation to show in the message that appears when the app has not started. One
+ * explanation is for an iframe that is sandboxed without `allow-same-origin`. Such a frame has no
+ * origin, so it can load neither the app's script nor its styles.
  */
 export function explainSandbox(): void {
   const isSandboxed = origin === 'null' && location.protocol !== 'file:';

@@ -5,7 +5,9 @@ import { slideSaving } from '../../screens/presentation/deck/slideSaving.ts';
 import type { TaskProgress } from '../../services/taskProgress.ts';
 import './notices.css';
 
-/** Shows the progress of checking a log and of saving slides, each with a Cancel button. */
+/**
+ * Shows the progress of checking imported files and of saving slides, each with a Cancel button.
+ */
 export function TaskToasts(): ReactNode {
   const checking = useStore(useSessionPart('checkProgress'));
   const saving = useStore(slideSaving, ({ progress }) => progress);

@@ -26,7 +26,10 @@ export interface Drawing extends RouteRoom {
    * two sides of a network partition.
    */
   readonly edges: readonly Path[];
-  /** The boxes of all the text placed so far, including notes and message labels. */
+  /**
+   * The boxes of all the text placed so far, including message labels and annotations such as "cut
+   * off: 2 of 5".
+   */
   readonly labels: readonly CenteredBox[];
   readonly notes: readonly PlacedNote[];
   readonly arrows: readonly Arrow[];
@@ -61,7 +64,7 @@ export interface Pill extends PillForm {
   readonly label: CenteredBox;
   /** The label's position along its arrow, from 0 to 1. */
   readonly rest: number;
-  /** The path that the message's arrow must take for its label to be at this position. */
+  /** The path that the message's arrow must take for this placement of its label. */
   readonly path: Path;
   /**
    * Whether the label is drawn as plain text above its arrow, instead of on a filled, rounded
@@ -75,13 +78,16 @@ export interface PlacedNote {
   readonly lines: readonly TextLine[];
   readonly box: CenteredBox;
   /**
-   * The indexes of the servers that the note counts. Set for a note such as "cut off: 2 of 5",
-   * whose text does not name them.
+   * The indexes of the servers that this annotation counts. Set for an annotation such as "cut off:
+   * 2 of 5", whose text does not name them.
    */
   readonly members?: readonly number[];
-  /** Whether a line passes behind the note. The note then needs a background to stay readable. */
+  /**
+   * Whether a line passes behind this annotation's text, which then needs a background to stay
+   * readable.
+   */
   readonly isCrossed?: boolean;
-  /** The colour of the majority that the note describes. */
+  /** The colour of the majority that this annotation describes. */
   readonly styleIndex?: QuorumModel['styleIndex'];
 }
 
@@ -114,8 +120,8 @@ export const getArrows = (
   messages.flatMap((message) => arrows.find((arrow) => arrow.message === message) ?? []);
 
 /**
- * Returns the drawing with a note added. If `note` is null, because no place was found for it, the
- * drawing is returned unchanged.
+ * Returns the drawing with a text annotation added. If `note` is null, because no place was found
+ * for it, the drawing is returned unchanged.
  */
 export function addNote(drawing: Drawing, note: PlacedNote | null): Drawing {
   if (!note) return drawing;

@@ -29,8 +29,9 @@ import { getLabelSize, getNoteSize, wrapLine } from './textLayout.ts';
 /** The positions to try for a label, as fractions of its arrow's length, best first. */
 export const POSITIONS = [0.5, 0.44, 0.56, 0.37, 0.63, 0.3, 0.7, 0.2, 0.8];
 /**
- * The offsets to try between a message's arrow and the centre of its label, each with a penalty. A
- * `share` of 0 centres the label on the arrow, and ±1 puts the label beside the arrow.
+ * The offsets to try between a message's arrow and the centre of its label. A `share` of 0 centres
+ * the label on the arrow, and ±1 puts the label beside the arrow. The layout prefers offsets with a
+ * lower `cost`.
  */
 const OFFSETS = [
   { share: 0, cost: 0 },
@@ -149,9 +150,10 @@ export function findPlainLabel({ message, path }: Arrow, drawing: Drawing): Pill
 }
 
 /**
- * Searches for the wording, position and arrow path that give a message's label the lowest penalty.
- * The label never covers a server, a client, other text or an arrowhead. Returns null if every
- * choice has a penalty of `maxCost` or more.
+ * Searches for the best wording, position and arrow path for a message's label. Each candidate gets
+ * a cost for its flaws, such as covering a line, and the cheapest wins. The label never covers a
+ * server, a client, other text or an arrowhead. Returns null if every candidate costs `maxCost` or
+ * more.
  */
 export function findPill(
   arrow: Arrow,

@@ -152,7 +152,10 @@ export const isLevel = (a: Point, b: Point): boolean => Math.abs(a.y - b.y) < 0.
 export const getPathLength = (path: Path): number =>
   path.reduce((length, point, i) => length + distance(path[i - 1] ?? point, point), 0);
 
-/** Whether a path crosses a box. It measures from the box's centre, so that mirrored paths round alike. */
+/**
+ * Whether a path crosses a box. Coordinates are taken relative to the box's centre, so that
+ * rounding errors are the same on both sides of a symmetric diagram.
+ */
 export function pathCrossesBox(path: Path, centered: CenteredBox): boolean {
   const { x, y } = centered;
   const box = getBoxAround(ORIGIN, centered);

@@ -23,8 +23,8 @@ const MIN_CARD_WIDTH = 7.5;
 
 interface Spacing {
   /**
-   * The width of a server's card that has no frames around its rows, in em. It applies when each
-   * role's servers form a column.
+   * The width of a server's card, in em, when each role's servers form a column. A card that draws
+   * frames around some of its rows uses `boxed` instead.
    */
   readonly plain: number;
   readonly boxed: number;

@@ -47,8 +47,8 @@ const LABEL_ROOM = 13.5;
 const MIN_CARDS_ACROSS = 3.5;
 const CARD_WIDTH = 13.4;
 /**
- * The width, in em, of a server card that is wide enough to say whether its count is of promises or
- * of votes.
+ * The width, in em, that a server's card needs to label a proposer's count of replies as promises
+ * or as votes.
  */
 const TALLY_CARD_WIDTH = 14.3;
 /**

@@ -39,8 +39,8 @@ export interface Scene {
 }
 
 /**
- * Lays out one frame of the cluster diagram: the links, messages, majorities and notes around the
- * servers and clients, whose positions `layout` gives.
+ * Lays out one frame of the cluster diagram. It places the links, messages, majority outlines and
+ * text annotations around the servers and clients, whose positions come from `layout`.
  */
 export function layoutScene(model: ClusterModel, layout: NodeLayout, density: Density): Scene {
   const options = CLUSTER_OPTIONS[density];
@@ -72,8 +72,8 @@ function lacksCitedPill({ messages }: Scene): boolean {
 }
 
 /**
- * Lays out the servers, clients, notes, arrows and links in successive passes. Each pass avoids
- * what earlier passes have placed, so the most important elements come first.
+ * Lays out the servers, clients, text annotations, arrows and links in successive passes. Each pass
+ * avoids what earlier passes have placed, so the most important elements come first.
  */
 function placeAll(model: ClusterModel, layout: NodeLayout, options: ClusterOptions): Scene {
   const { drawing: withNodes, ...nodes } = placeNodes(model, layout, options);

@@ -135,8 +135,9 @@ function findBentGround(
 }
 
 /**
- * The polygon around a partition's smaller side, bounded by a line that bends once for each server,
- * client or working link of the larger side in its way. It is the last resort.
+ * Returns the polygon around a partition's smaller side, for when no simpler dividing line fits.
+ * The line bends once for each obstacle in its way. The obstacles are the larger side's servers,
+ * clients and working links.
  */
 function findWrappedGround(
   [smaller, larger]: Sides<number>,

@@ -96,7 +96,7 @@ export function placeClientLinks({ clients }: ClusterModel, drawing: Drawing): r
 }
 
 /**
- * Adds the notes that describe cut links. If a partition's line is drawn, each side gets a note
+ * Adds the text that describes cut links. If a partition's line is drawn, each side gets a label
  * such as "cut off: 2 of 5". Otherwise the individual cut links are labelled.
  */
 export function placeCutNotes(model: ClusterModel, start: Drawing): Drawing {

@@ -22,8 +22,9 @@ export interface PlacedMessage
     Pick<Pill, 'label' | 'rest' | 'visibleLines' | 'lines' | 'isPlain'> {}
 
 /**
- * The size, in em, of the square click target of a message that has no label. A target shrinks from
- * `usual` down to `least` so that it stays `clearance` away from the centre of any other target.
+ * The size, in em, of the square click target of a message that has no label. The size is normally
+ * `usual`. It shrinks as far as `least` to keep the distance `clearance` from the centre of any
+ * other target.
  */
 const HANDLE = { usual: 1.8, least: 0.8, clearance: 0.15 };
 /**
@@ -34,14 +35,14 @@ const ALL_POSITIONS = range(0.06, 0.95, 0.02);
 const DOT_CLEARANCE = 0.4;
 const MAX_MESSAGES_ALL_LABELLED = 4;
 /**
- * The highest placement penalty at which a message still gets a label, by the label's importance. A
- * `needed` label may be shortened or may bend its arrow. A `repeat` of a label that is already
- * shown must fit unchanged.
+ * The limits on how poor a label's placement may be before the label is left out, by the label's
+ * importance. A placement's cost grows with each flaw. A `needed` label may be shortened or may
+ * bend its arrow. A `repeat` of a label that is already shown must fit unchanged.
  */
 const MAX_COST = { needed: 190, context: 36, optional: 14, repeat: 7 } as const;
 /**
- * A group of messages, such as a broadcast, shares one label. This is how much lower the placement
- * penalty must be on a later message of the group for the label to move there.
+ * A group of messages, such as a broadcast, shares one label, and each message's arrow is tried in
+ * turn. This is how much a later arrow must lower the layout cost for the label to move there.
  */
 const MIN_GAIN = 2;
 const FIRST_TRIED_MEMBERS = 4;
@@ -116,8 +117,9 @@ const listCopies = ({ message: cited }: Arrow, members: readonly Arrow[]): reado
   );
 
 /**
- * Returns the highest placement penalty at which a group of messages still gets a label, for a
- * group that the caption does not refer to.
+ * Returns the layout cost above which a group of messages goes without a label. A higher limit
+ * tolerates a worse position for the label. This applies to groups that the caption does not refer
+ * to.
  * @param rank the group's position in the labelling order, from 0
  */
 function getUncitedCost(members: readonly Arrow[], rank: number, { options }: Drawing): number {
@@ -127,8 +129,8 @@ function getUncitedCost(members: readonly Arrow[], rank: number, { options }: Dr
 }
 
 /**
- * Adds one label for a group of arrows, on the arrow where its placement penalty is lowest. Adds no
- * label if the penalty is `maxCost` or more on every arrow.
+ * Adds one label for a group of arrows, on the arrow where it fits best, as measured by the layout
+ * cost. Adds no label if that cost is `maxCost` or more on every arrow.
  */
 function labelOneOf(
   members: readonly Arrow[],

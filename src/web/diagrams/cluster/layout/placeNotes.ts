@@ -17,22 +17,22 @@ import {
 import { getNoteSize, wrapLine } from './textLayout.ts';
 
 /**
- * The penalty for each line of text in a note. Placement penalties are in the same unit as the
- * note's distance from its servers, in em.
+ * The cost of each line of text in an annotation, used to compare its possible placements. A cost
+ * of 1 is as bad as being 1 em further from the servers that the annotation describes.
  */
 const WRAP_COST = 2.5;
 const CROSSING_COST = 18;
 /**
- * How much nearer, in em, a note must be to a server that it describes than to any other server or
- * client. A note that is not this much nearer seems to describe the wrong node, and gets the
- * penalty `STRAY_COST`.
+ * How much nearer, in em, an annotation must be to a server that it describes than to any other
+ * server or client. In a position without this margin, it seems to describe the wrong node, so the
+ * layout adds `STRAY_COST` to that position's cost.
  */
 const STRAY_MARGIN = 1.5;
 const STRAY_COST = 50;
 const OFF_GROUND_COST = 7;
 /**
- * A note that is outside its majority's outline gets an extra penalty if an unrelated server or
- * client is nearer than this distance, in em.
+ * The distance, in em, that a majority's label should keep from unrelated servers and clients when
+ * it is outside the majority's outline. The layout penalizes positions that are nearer.
  */
 const STRANGER_REACH = 10;
 const EDGE_GAP = 0.3;
@@ -49,9 +49,9 @@ const listPaths = ({ edges, arrows }: Drawing): readonly Path[] => [
 ];
 
 /**
- * Finds a position for a note among the server cards that it describes, on one line or wrapped. The
- * note avoids lines and the `reserved` boxes if it can, and prefers to be inside the polygon
- * `ground`. Returns null if it fits nowhere.
+ * Finds a position for a text annotation among the server cards that it describes, on one line or
+ * wrapped. The annotation avoids the diagram's lines and the `reserved` boxes if it can, and
+ * prefers to be inside the polygon `ground`. Returns null if it fits nowhere.
  */
 export function placeAmong(
   label: TextLine,
@@ -79,8 +79,8 @@ interface NoteSearch
 
 const MAX_CACHED_SEARCHES = 8;
 /**
- * A memoized `searchForPlace`, keyed by the search's JSON. A search for a note's position tries
- * thousands of candidates, and most steps of a run would repeat the previous search.
+ * A memoized `searchForPlace`, keyed by the search's JSON. A search for an annotation's position
+ * tries thousands of candidates, and most steps of a run would repeat the previous search.
  */
 const searchOnce = memoize((json) => searchForPlace(JSON.parse(json)), MAX_CACHED_SEARCHES);
 
@@ -121,8 +121,8 @@ function visitGrid({ width, height }: Size, steps: number, visit: (point: Point)
 }
 
 /**
- * Returns a note at the first of `places` where it covers no node, text or line and where
- * `isAllowed` accepts it. Null if there is no such place.
+ * Returns a text annotation at the first of `places` where it covers no node, text or line and
+ * where `isAllowed` accepts it. Null if there is no such place.
  */
 export function findNote(
   kind: PlacedNote['kind'],

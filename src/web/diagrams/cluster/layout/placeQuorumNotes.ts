@@ -12,13 +12,13 @@ import { TRIANGLE_SIDES } from './routeArrows.ts';
 import { getStraightRoute } from './routes.ts';
 
 /**
- * The size of the area that notes avoid at the middle of an arrow, in em. The arrow's label usually
- * goes there.
+ * The size, in em, of the area at the middle of an arrow that labels about majorities and chosen
+ * values avoid. The arrow's own label usually goes there.
  */
 const PILL_ROOM = { width: 9, height: 2.6 };
 /**
- * The size of the areas that notes avoid along the rest of an arrow, in em. A note there would be
- * mistaken for the arrow's label.
+ * The size, in em, of the areas along an arrow that a chosen value's label avoids. Text there would
+ * be mistaken for the arrow's own label.
  */
 const ROUTE_ROOM = { width: 3, height: 4 };
 

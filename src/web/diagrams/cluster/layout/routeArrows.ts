@@ -20,9 +20,9 @@ import {
 import { getCore, getStraightRoute, listRoutes, type Route, type RouteRoom } from './routes.ts';
 
 /**
- * The sideways offsets of two arrows that share a link, when a slide shows up to three servers.
- * Positive is away from the diagram's centre. The more important message gets the outer arrow,
- * which is longer.
+ * The sideways offsets of two arrows that share a link, when a slide shows up to three servers. An
+ * offset of 0 joins the servers' centres, and a positive one is further from the diagram's centre.
+ * The more important message gets the outer arrow, which is longer.
  */
 export const TRIANGLE_SIDES = [0.5, -0.2] as const;
 /**
@@ -141,8 +141,8 @@ function findBestRoute(arrow: Arrow, drawing: Drawing): Path {
 }
 
 /**
- * Returns the penalty for drawing an arrow along `path`. It grows if the path leaves the diagram,
- * is too short, passes behind a node or label, or meets another arrow.
+ * Returns a cost that says how poor a route `path` is for an arrow. The cost grows if the path
+ * leaves the diagram, is too short, passes behind a node or label, or meets another arrow.
  */
 export function getObstacleCost(arrow: Arrow, path: Path, drawing: Drawing): number {
   const { bounds, nodes, labels, arrows } = drawing;
@@ -173,9 +173,9 @@ export function getObstacleCost(arrow: Arrow, path: Path, drawing: Drawing): num
 }
 
 /**
- * Returns the penalty for this message's arrow passing behind another message's label. It is
- * highest for a delivered message, because its arrow has no dot to show that the label is not its
- * own.
+ * Returns the cost added to a route on which this message's arrow passes behind another message's
+ * label. An undelivered message is drawn as a dot on its arrow, which shows that the label belongs
+ * to another message. A delivered message has no dot, so its cost is the highest.
  */
 function getLabelCost({ isMinor, state }: MessageModel): number {
   if (isMinor) return COST.crossing;

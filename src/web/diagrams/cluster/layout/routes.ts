@@ -21,8 +21,8 @@ type Segment = readonly [Point, Point];
 export interface Route {
   readonly path: Path;
   /**
-   * The penalty for taking this route instead of the preferred one. A penalty of 1 is about as bad
-   * as a detour of 1 em.
+   * How much worse this route is than the preferred one. A cost of 1 is about as bad as a detour of
+   * 1 em.
    */
   readonly cost: number;
 }
@@ -73,9 +73,9 @@ const LOOP_DIRECTIONS = 12;
 const LOOP_RADIUS = 1;
 
 /**
- * Returns the point on a server's card that a line from a client aims at. The point makes the line
- * exactly horizontal or vertical if possible. Otherwise, or if `other` is not a client, it is
- * `anchor`.
+ * Returns the point on a server's card that a line from a client aims at. If possible, the point is
+ * chosen so that the line is exactly horizontal or vertical. Returns `anchor` if there is no such
+ * point, or if `other` is not a client.
  */
 function alignAnchor(anchor: Point, card: CenteredBox, other: CenteredBox, start: Point): Point {
   if (card.isRound || other.height > CLIENT.height) return anchor;

@@ -14,7 +14,7 @@ export interface DrawnMessage extends SentMessage {
   readonly isFaint?: boolean;
   /**
    * Whether the run has moved on since this message was delivered or dropped. The servers' cards
-   * then show a later state than the message found, so its label says "earlier".
+   * then show their state at a later time, so the message's label says "earlier".
    */
   readonly isEarlier?: boolean;
 }

@@ -15,8 +15,8 @@ const MAX_GROUPS = 3;
 const MAX_GROUP_SIZE = 5;
 
 /**
- * The number of text lines that a server's card needs for each role. A leader needs space for two
- * frames: a scout that has ended, and a commander.
+ * The number of text lines that a server's card needs for each role. A leader's card needs space
+ * for two framed groups of rows: one for a scout that has ended, and one for a commander.
  */
 const LINES: Readonly<Record<ServerRole, number>> = {
   replica: 1,

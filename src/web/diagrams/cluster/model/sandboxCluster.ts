@@ -243,8 +243,8 @@ function listOpenLosses({
 
 /**
  * Returns the messages that the caption refers to and that are no longer in flight, so that they
- * stay in the diagram. If one citation has several messages on the same link, only the last is
- * returned.
+ * stay in the diagram. If one reference in the caption covers several messages on the same link,
+ * only the last is returned.
  */
 function listEndedCitations({
   evidence,
@@ -305,9 +305,9 @@ function isCaughtUp(snapshot: Snapshot): boolean {
 }
 
 /**
- * Whether a client is waiting for a request, but the slot has no chosen value other than requests
+ * Whether a client is waiting for a reply, but the slot has no chosen value other than requests
  * that were already answered. The diagram then does not announce the slot's chosen value, because
- * the waiting request would seem to have been chosen.
+ * it would be mistaken for the pending request.
  */
 function isEarlierRequest({ facts, world }: Snapshot, slot: number): boolean {
   const waiting = world.clerks.flatMap(({ state }) => state?.context.operation ?? []);

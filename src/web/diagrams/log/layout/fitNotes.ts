@@ -2,7 +2,8 @@ import { countLines, getTextWidth } from '../../textWidth.ts';
 import type { LogNote } from '../types.ts';
 
 /**
- * The factor that corrects the estimated width of a note, which is set in a lighter font weight.
+ * The factor that corrects the estimated width of an explanatory note under the log, which is set
+ * in a lighter font weight.
  */
 const NOTE_SHARE = 0.97;
 
@@ -33,20 +34,20 @@ export function fitNotes(
 export interface FittedNotes {
   readonly texts: readonly string[];
   /**
-   * Set if the notes are wider than the log and extend under the timeline. It says whether they
-   * still fit beside the timeline's legend ("key"), or cover it.
+   * Set if the notes under the log are wider than the log and extend under the timeline. It says
+   * whether they still fit beside the timeline's legend ("key"), or cover it.
    */
   readonly reach?: 'beside key' | 'over key' | undefined;
 }
 
-/** The gap between two notes, in em. */
+/** The gap between two explanatory notes under the log, in em. */
 const NOTE_GAP = 0.8;
 const CHIP_WIDTH = 3.5;
 
 /**
- * Chooses the wording of the log's notes for the line under the panels, which they share with the
- * timeline's legend. The first `neededCount` notes are always shown, even if their short wordings
- * cover the legend.
+ * Chooses the full or short wording of the notes under the log, so that they fit on the one line
+ * that they share with the timeline's legend. The first `neededCount` notes are always shown, even
+ * if their short wordings cover the legend.
  */
 export function fitNotesOnLine(
   notes: readonly LogNote[],

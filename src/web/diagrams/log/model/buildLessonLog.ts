@@ -66,8 +66,9 @@ export interface LessonLog {
 }
 
 /**
- * The order of the fields beside a lesson's log. A cause comes before its result: first Done, then
- * the Done values heard from other servers, and then Min.
+ * The order of the pieces of server state beside a lesson's log. A cause comes before its result:
+ * first the server's highest applied slot (`done`), then those that it has heard from other servers
+ * (`heard`), and then the garbage-collection point that follows from them (`min`).
  */
 const FIELD_ORDER: readonly LogFieldId[] = [
   'promise',
@@ -83,8 +84,8 @@ const FIELD_ORDER: readonly LogFieldId[] = [
 
 /**
  * Builds the log for a lesson's slide. Its shape depends on the `logParts` option and on a summary
- * of the whole run, so it is the same on every slide of that run. A part is drawn only once it is
- * among the `introducedParts`.
+ * of the whole run, so it is the same on every slide of that run. Each entry of `logParts` is drawn
+ * only once the lesson has introduced it (see `introducedParts`).
  */
 export function buildLessonLog(slide: Slide): LessonLog {
   const { snapshot, scenario, labels, options, slot, targets, isAsking, destination } = slide;
@@ -187,10 +188,10 @@ const pointsAt = ({ targets }: Slide, part: LogPart): boolean =>
   targets.some((target) => 'part' in target && target.part === part);
 
 /**
- * Returns the fields (pieces of server state) to show in a slide's log. On a phone with a timeline,
- * a server's heard Done values and its Min fill the line below its cells, and a second line would
- * displace the timeline. Other fields then appear only when the slide highlights them, and replace
- * those two.
+ * Returns the pieces of server state to show in a slide's log. On a phone with a timeline, they get
+ * only one line below each server's cells, because a second line would displace the timeline. The
+ * garbage-collection fields `heard` and `min` fill that line. If they are shown, other fields
+ * appear only when the slide highlights them, and replace those two.
  */
 function listFields(slide: Slide): readonly LogFieldId[] {
   const fields = FIELD_ORDER.filter((id) => slide.options.logParts.includes(id));

@@ -8,8 +8,8 @@ import { type Address, formatAddress } from '#simulator/address';
 /** Who votes in one slot of a log whose acceptors can change. */
 export interface SlotMembership {
   /**
-   * The slot's acceptors. Null if the slot is beyond every replica's window, because a command that
-   * is not yet applied may still change them.
+   * The slot's acceptors. Null if the slot is beyond every replica's proposal window, because a
+   * reconfiguration command that is not yet applied may still change them.
    */
   readonly acceptors: readonly Address[] | null;
   /**
@@ -55,8 +55,9 @@ function describeUse(
 
 /**
  * Returns the wordings of the heading that lists a slot's acceptors, longest first. If a different
- * set of acceptors has chosen a value in the slot, both sets are named. With two lines, each line
- * says which server uses its set, and the set that chose the value comes last, next to that value.
+ * set of acceptors has chosen a value in the slot, both sets are named. If the heading has two
+ * lines, each names one set and the server that uses it. The set that chose the value is then on
+ * the lower line, next to that value.
  * @param proposers the servers that are proposing a value in the slot
  */
 export function describeAcceptors(

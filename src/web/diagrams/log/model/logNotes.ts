@@ -43,8 +43,8 @@ export function hasOnlyExperimentsRequests({ scenario, snapshot }: HoleSource): 
 }
 
 /**
- * Combines several note writers into one that returns at most one note: the first note of the first
- * writer that has any. The log of a live run shows only one such note.
+ * Combines several functions that write notes under the log into one that returns at most one note:
+ * the first that any of them produces. The log of a live run shows only one such note.
  */
 export const chooseNote =
   (...writers: readonly NoteWriter[]): NoteWriter =>
@@ -60,10 +60,10 @@ const isPointedAt = ({ highlights }: LogSource, servers: readonly Address[], par
   servers.some((server) => highlights?.part?.(server, part));
 
 /**
- * Whether a hole in this server's log would hold up something that the server is waiting for. That
- * is true of any running server in a protocol with a leader. Without a leader, only a waiting
- * replica reads the log, and from protocol edition 2 only up to the last request. Nothing fills a
- * hole beyond that.
+ * Whether a hole in this server's log would hold up something that the server is waiting for. In a
+ * protocol with a leader, that is true of any running server. Without a leader, a replica reads its
+ * log only while it is waiting. If the cluster's `edition` is 2 or later, it also stops at the last
+ * request, so nothing fills a hole beyond that.
  */
 export function mindsHoles({ snapshot, scenario }: HoleSource, server: Address): boolean {
   const { hasLeader, getPendingRequests, getStoredSlots } = getProtocol(snapshot.protocol);

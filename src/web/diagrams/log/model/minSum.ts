@@ -13,8 +13,9 @@ import { getProgressMarker } from './logFields.ts';
 import type { LogSource } from './logSource.ts';
 
 /**
- * Returns the candidates for the server whose Min the log explains, best first: the server that a
- * caption about Min names, the leader or latest proposer, and then all connected servers.
+ * Returns the candidates for the server whose Min (first kept slot) the log explains, best first.
+ * They are the server that a caption about Min names, the leader or latest proposer, and then all
+ * connected servers.
  */
 export function listSumServers(run: Position, { state, server }: Evidence): readonly Address[] {
   const connected = listConnected(run.snapshot);
@@ -30,14 +31,15 @@ export function listSumServers(run: Position, { state, server }: Evidence): read
 }
 
 /**
- * The maximum number of recent rounds to search for the latest proposer, which bounds the cost in a
- * long run.
+ * The maximum number of recent Paxos rounds to search for the latest proposer, which bounds the
+ * cost in a long run.
  */
 const MAX_ATTEMPTS = 50;
 
 /**
- * Returns the connected server that most recently completed a round. Undefined if there are several
- * clients, because their servers take turns too quickly for the explanation of Min to follow.
+ * Returns the connected server that most recently completed a Paxos round. The log explains garbage
+ * collection from that server's point of view. Undefined if there are several clients, because the
+ * explanation would then switch between their servers too quickly.
  */
 function findLatestProposer(run: Position, connected: readonly Address[]): Address | undefined {
   const { trace, eventIndex, snapshot } = run;
@@ -59,8 +61,9 @@ function findLatestProposer(run: Position, connected: readonly Address[]): Addre
 const RANKS = ['highest', '2nd highest', '3rd highest', '4th highest', '5th highest'];
 
 /**
- * Returns the calculation of one server's Min from the Done values that it has heard. Undefined if
- * those values do not give its actual Min, as can happen with a bug or under a new leader.
+ * Returns the calculation of one server's Min (the first slot that it keeps) from each server's
+ * Done (highest applied slot), as last heard. Undefined if those values do not give its actual Min,
+ * as can happen with a bug or under a new leader.
  */
 export function findMinSum(source: LogSource, rows: readonly LogRowView[]): MinSum | undefined {
   const { snapshot, scenario, sumServers = [] } = source;

@@ -9,8 +9,8 @@ import type { NoteContext } from './logSource.ts';
 import { findExplainedStanding } from './minNote.ts';
 
 /**
- * Returns a note that names the servers that Min is waiting for, as seen by the best-informed
- * server.
+ * Returns a note under the log that names the servers that garbage collection is waiting for, as
+ * seen by the best-informed server.
  */
 export function describeMinWait(source: NoteContext): readonly LogNote[] {
   const { snapshot, highlights, standing } = source;
@@ -31,8 +31,9 @@ export function describeMinWait(source: NoteContext): readonly LogNote[] {
 }
 
 /**
- * Returns a note that shows how one server's Min is calculated, short enough for one line on a
- * phone. Empty if another note is already explaining something.
+ * Returns a note that shows how one server's Min (the first slot that it keeps) is calculated,
+ * short enough for one line on a phone. Empty if another note under the log is already explaining
+ * something.
  */
 export function describeMinRule(source: NoteContext): readonly LogNote[] {
   if (source.model.notes.some(({ kind }) => kind !== 'info')) return [];

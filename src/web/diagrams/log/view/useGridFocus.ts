@@ -44,8 +44,8 @@ export function useGridFocus(shape: GridShape, showSlot: (index: number) => void
   const [active, setActive] = useState<GridPosition>({ row: 1, column: 1 });
   const hasFocus = useRef(false);
   /**
-   * The previously focused cell, or null if a key moved the focus. It records whether the focus
-   * came from a click, after which key presses still go to the page's shortcuts.
+   * The previously focused cell, or null if a key moved the focus. It is kept to check whether that
+   * cell was focused by a click, because key presses then still go to the page's shortcuts.
    */
   const origin = useRef<HTMLElement | null>(null);
 

@@ -26,8 +26,8 @@ const AROUND_CODE = { fixed: 5.5, share: 0.22 };
 const ABOVE_CODE = { fixed: 4.2, share: 0.15 };
 const VALUE_WIDTHS = { gap: 0.6, chip: 3, verdict: 1.2 };
 /**
- * The gaps between lines of pseudo-code, in em. Lines of the handler that ran are hidden rather
- * than let the gap fall below `least`. Other handlers are shown only if the gap can be at least
+ * The gaps between lines of pseudo-code, in em. If the gap would fall below `least`, some lines of
+ * the handler that ran are hidden instead. Other handlers are shown only if the gap can be at least
  * `usual`.
  */
 const LINE_GAPS = { least: 0.18, usual: 0.45, most: 0.72 };

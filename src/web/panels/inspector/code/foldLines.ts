@@ -9,10 +9,10 @@ export interface ShownLine extends StepLine {
 
 /**
  * Returns the lines of pseudo-code to show in a height of `room`, keeping as much as possible of
- * the handlers that ran. Minor lines are dropped first, and then the lines furthest from those that
- * ran. A line that ran is always kept, along with the lines that enclose it. An `else` never
- * appears without its `if`, and a branch that did not run appears whole or not at all. If space is
- * left, each other handler gets one line.
+ * the handlers that ran. Lines marked as details or safeguards are dropped first, and then the
+ * lines furthest from those that ran. A line that ran is always kept, along with the lines that
+ * enclose it. An `else` never appears without its `if`, and a branch that did not run appears whole
+ * or not at all. If space is left, each other handler gets one line.
  * @param extraGap the extra height that every line must get before any other handler is added
  */
 export function foldLines(

@@ -49,8 +49,8 @@ function trimStart(points: readonly Point[], pill: Box): Point[] {
 /**
  * Trims a transition's line so that it starts and ends just outside the rounded boxes of its two
  * states.
- * @param from the source state's box, or null if the line starts elsewhere, such as on a frame, and
- *   needs no trimming there
+ * @param from the source state's box, or null if the line's start needs no trimming, as when it
+ *   starts on the frame around a group of states
  */
 export function trimToPills(points: readonly Point[], from: Box | null, to: Box): readonly Point[] {
   const started = from ? trimStart(points, from) : points;

@@ -36,7 +36,8 @@ interface CallHistoryDiagramProps {
    */
   readonly unit?: 'ms' | null;
   /**
-   * Whether a line joins the linearization points. Calls on different keys have no common order.
+   * Whether a line joins the linearization points. Pass false for calls on different keys, because
+   * they have no common order.
    */
   readonly connected: boolean;
   /** Whether time runs downwards instead of to the right, which suits a narrow panel. */

@@ -14,8 +14,8 @@ export interface HistoryGeometry extends HistorySpacing {
   /** The size of the area with the clients' names, which stays fixed while the calls scroll. */
   readonly names: Size;
   /**
-   * `lanesStart` and `lanesEnd` are where the clients' lanes begin and end, measured across the
-   * time axis. The time labels come before `lanesStart`.
+   * `lanesStart` and `lanesEnd` are where the clients' rows or columns begin and end, measured at
+   * right angles to the time axis. The time labels come before `lanesStart`.
    */
   readonly lanesStart: number;
   readonly lanesEnd: number;
@@ -25,8 +25,8 @@ export interface HistoryGeometry extends HistorySpacing {
   placeBar(bar: CallBarLayout): Box;
   placeLabel(bar: CallBarLayout): readonly LabelLine[];
   /**
-   * Returns the position of a client's lane line, measured across the time axis. `getMarkerLine`
-   * does the same for that lane's numbered markers.
+   * Returns the position of the line along a client's row or column, measured at right angles to
+   * the time axis. `getMarkerLine` does the same for that client's numbered markers.
    */
   getLaneLine(lane: number): number;
   getMarkerLine(lane: number): number;
