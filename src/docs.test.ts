@@ -24,6 +24,9 @@ const NUMBERED_ALIAS = /^(BL-|D)\d/;
 
 const figures = readdirSync(join(ROOT, 'docs')).filter((name) => FIGURES.test(name));
 const chapters = readdirSync(join(ROOT, 'docs')).filter((name) => name.endsWith('.md'));
+const developmentPages = readdirSync(join(ROOT, 'docs/development')).map((name) =>
+  inDocs(`development/${name}`),
+);
 const pages = [
   'README.md',
   'CHANGELOG.md',
@@ -34,6 +37,7 @@ const pages = [
   'src/web/README.md',
   'src/web/diagrams/README.md',
   ...chapters.map(inDocs),
+  ...developmentPages,
 ];
 
 describe('docs/rules.md', () => {
@@ -155,6 +159,10 @@ describe('the manual', () => {
   test('uses every image, and the table in README.md lists every page', () => {
     expect(pages.flatMap(linksOf)).toEqual(expect.arrayContaining(figures.map(inDocs)));
     expect(linksOf('README.md')).toEqual(expect.arrayContaining(chapters.map(inDocs)));
+  });
+
+  test('CONTRIBUTING.md links to every page for developers', () => {
+    expect(linksOf('CONTRIBUTING.md')).toEqual(expect.arrayContaining(developmentPages));
   });
 });
 
