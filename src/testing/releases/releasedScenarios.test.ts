@@ -50,7 +50,7 @@ test('every released digest loads the run that it named', { tags: ['slow'] }, as
   const stranded = [];
   for (const { release, id, digest, run } of distinct(RELEASED, (one) => [one.id, one.digest]))
     if (!hasReleasedRun(await load(id, digest), digest, run)) stranded.push(`${id} of ${release}`);
-  expect(stranded, 'see "Changing a released scenario" in docs/development/releases.md').toEqual([]);
+  expect(stranded, 'see docs/development/releases.md').toEqual([]);
 });
 
 test('the archive has only changed runs, each under its released digest', {
