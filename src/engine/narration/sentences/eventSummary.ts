@@ -23,6 +23,7 @@ import {
   describeMessageLoss,
   describeStillInFlight,
 } from './describeEnvironment.ts';
+import { describeChosenValue } from './factWords.ts';
 import { describeLostDecision } from './lostDecision.ts';
 import { toSentence } from './toSentence.ts';
 import { describeViolation } from './violationSummaries.ts';
@@ -278,5 +279,5 @@ function describeChoice(
   slot: string,
 ): PhraseOrString {
   const who = formatServers(acceptors.toSorted((a, b) => a - b));
-  return phrase`${nameValue(value)} is now chosen${inSlot(slot, seq)}: ${who} accepted it at ${formatBallot(ballot)}`;
+  return phrase`${describeChosenValue(value)}${inSlot(slot, seq)}: ${who} accepted it at ${formatBallot(ballot)}`;
 }
