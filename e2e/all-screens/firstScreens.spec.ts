@@ -291,7 +291,7 @@ test('on a phone, the requests take one row, and their options are one press awa
 test('the empty sandbox asks for a request once, also with Details', async ({ page }) => {
   const scope = await openSandbox(page);
   const notes = page.getByText(/Nothing has been proposed|No requests yet/);
-  await expect(scope.narration).toContainText('Press Put, Append or Get');
+  await expect(scope.narration).toContainText(says.requestInvited());
   await expect(scope.cell('S3, key/value store')).toBeVisible();
   await expect(notes).toHaveCount(0);
   await scope.openDetails();

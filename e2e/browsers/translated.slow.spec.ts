@@ -1,5 +1,6 @@
 import { getSlides } from '../../src/engine/history/slides.ts';
 import { COURSE_LESSONS } from '../../src/engine/scenario/course/course.ts';
+import { says } from '../../src/testing/captions.testkit.ts';
 import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit.ts';
 import { Lesson } from '../support/lesson.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
@@ -83,7 +84,7 @@ test('a translated sandbox shows and says each caption once', async ({ page }) =
   await page.goto('./#view=sandbox');
   await scope.button('Put').click();
   await page.keyboard.press('End');
-  await expect(caption).toContainText('gets a reply');
+  await expect(caption).toContainText(says.replyReceived());
   const english = await stepThroughPut(async (text) =>
     expect(await listTranslatedPieces(caption)).toEqual([text]),
   );

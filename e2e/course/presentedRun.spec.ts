@@ -71,7 +71,7 @@ test('a talk is given with a clicker, the request buttons and the picture', asyn
   await talk.send('Put');
   await talk.nextUntil(says.nowChosen({ value: 'a=z' }));
   await talk.clickName('S1', 'crash it');
-  await talk.nextUntil('In instance 2, the highest-ballot vote reported');
+  await talk.nextUntil(says.voteReported({ place: 'instance 2' }));
   await talk.nextUntil('a=z is in instances 2 and 3');
   await expect(talk.cell(/^S2, instance 2, decided: put\("a","z"\)/)).toBeVisible();
   await talk.clickName('S1', 'restart it');

@@ -57,6 +57,7 @@ test('the clicker is obeyed wherever the lecturer clicked before', async ({ page
   await lesson.scope.cell('S1, instance 0').focus();
   await lesson.press('PageUp', 4, 6);
   await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue('hole-and-no-op');
+  // These words belong to a lesson.
   await expect(lesson.caption).toContainText('instance 0 is a hole');
 });
 

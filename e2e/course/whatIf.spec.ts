@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { says } from '../../src/testing/captions.testkit.ts';
+import { asText, says } from '../../src/testing/captions.testkit.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -41,7 +41,7 @@ test('two crashes leave no majority, until a server comes back', async ({ page }
   await crash(page, 'S2');
   await crash(page, 'S3');
   await expect(caption(page)).toContainText(
-    'No majority: only 1 of 3 servers is up, and 2 are needed.',
+    asText(says.noMajority({ up: 1, total: 3, verb: 'is', needed: 2 }), '.'),
   );
   await next(page).click();
   await expect(server(page, 'S1, up')).toContainText('1.S1');

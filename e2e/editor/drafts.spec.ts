@@ -61,14 +61,14 @@ test('Undo takes back typing and deleting, also after a reload, and unfinished t
   await caption(page).fill('');
   await caption(page).pressSequentially('Mine');
   await scope.button('Add question').click();
-  await field('Why option 2 is wrong').fill('No majority.');
+  await field('Why option 2 is wrong').fill('Too few votes.');
   await scope.button('Done').click();
   await scope.button('Edit question').click();
   await scope.button('Delete question').click();
   await page.reload();
   await scope.button('Undo').click();
   await scope.button('Edit question').click();
-  await expect(field('Why option 2 is wrong')).toHaveValue('No majority.');
+  await expect(field('Why option 2 is wrong')).toHaveValue('Too few votes.');
   await scope.button('Done').click();
 
   await scope.button('Copy link').click();

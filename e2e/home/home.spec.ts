@@ -49,7 +49,7 @@ test('a film that was only watched stays behind, and the sandbox opens with its 
   await openHome(page);
   await page.clock.resume();
   await page.getByRole('button', { name: 'Open the sandbox' }).click();
-  await expect(page.getByText('Press Put, Append or Get')).toBeVisible();
+  await expect(page.getByText(says.requestInvited())).toBeVisible();
   await expect(page.getByRole('button', { name: 'Make a hole', exact: true })).toBeVisible();
 });
 

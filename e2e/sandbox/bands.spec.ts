@@ -60,6 +60,7 @@ test.describe('bands', { tag: '@ci' }, () => {
     await expect(user.pictureChoice('Messages')).toBeChecked();
     expect(await listBands(page)).toEqual([
       'instances 0–14: decided without S3',
+      // These words belong to the name of a band.
       'S3 catches up: caught up on instances 0–14',
     ]);
     await expect(user.panel('Timeline').getByText(/^\d+ decisions$/)).toBeVisible();

@@ -185,7 +185,7 @@ test('a second proposer does not see a value, whose accept then comes too late',
   await board.drop('accept .*S1', 'S4', 'S5');
   await board.propose('S5', 'Y');
   await board.drop('prepare .*S5', 'S1', 'S2');
-  await board.nextUntil(/sends accept for Y/);
+  await board.nextUntil(says.acceptSent({ value: 'Y' }));
   await board.onArrow('accept .*S1 to S3', /^Release/);
   await board.nextUntil(/Y (is|was) chosen/);
   // S3 rejects X before it votes for Y, so that vote is late too.
@@ -203,7 +203,7 @@ test('two proposers duel', async ({ page }) => {
   await board.drop('accept .*S1', 'S3');
   await board.propose('S3', 'Y');
   await board.drop('prepare .*S3', 'S1');
-  await board.nextUntil(/sends accept for Y/);
+  await board.nextUntil(says.acceptSent({ value: 'Y' }));
   await board.onArrow('accept .*S3 to S2', /^Hold/);
   await board.drop('accept .*S3', 'S1');
   await board.onArrow('accept .*S1 to S2', /^Release/);
@@ -241,7 +241,7 @@ test('a new leader fills one slot and adopts the next, and Ballots shows either'
   await board.begin('multi', 3, 2);
   await board.pictureChoice('Ballots').click();
   await board.change(() => board.button('Put').click());
-  await board.nextUntil(/proposes a=x/);
+  await board.nextUntil(says.proposes({ value: 'a=x' }));
   await board.drop('accept .*S2', 'S1', 'S3');
   await page.getByRole('combobox', { name: 'Client' }).selectOption({ label: 'C2' });
   await board.change(() => board.button('Append').click());
@@ -265,11 +265,11 @@ test('an old leader’s late accept is rejected', async ({ page }) => {
   const board = new Whiteboard(page);
   await board.begin('multi', 3);
   await board.change(() => board.button('Put').click());
-  await board.nextUntil(/proposes a=x/);
+  await board.nextUntil(says.proposes({ value: 'a=x' }));
   await board.onArrow('accept .*S2 to S1', /^Hold/);
   await board.drop('accept .*S2', 'S3');
   await board.crash('S2');
-  await board.nextUntil(/elected/);
+  await board.nextUntil(says.elected());
   await board.onArrow('accept .*S2 to S1', /^Release/);
   await page.keyboard.press('End');
   await board.pictureChoice('Ballots').click();

@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { asText, says } from '../../src/testing/captions.testkit.ts';
 import { expect, test } from '../support/test.ts';
 import { Visitor } from '../support/visitor.ts';
 
@@ -35,11 +36,11 @@ for (const [size, input, viewport] of [
       const slider = await user.position.boundingBox();
       await start(user, 'Make a hole');
       await user.playUntil(user.cell(/^S2, instance 2, .*hole/));
-      await user.playUntil(caption(user, 'Instance 2 is a hole'));
+      await user.playUntil(caption(user, says.holeBlocks({ place: 'Instance 2', server: 'S2' })));
       expect(await user.position.boundingBox()).toEqual(slider);
       await expect(user.panel('Log')).toBeInViewport({ ratio: 0.99 });
       await expect(page.locator('.experiment-cards')).toHaveCount(0);
-      await user.playUntil(caption(user, 'a no-op filled the hole'));
+      await user.playUntil(caption(user, says.noOpInExperiment()));
       await user.playUntil(user.cell('S2, instance 2, decided: no-op'));
       await user.playUntil(user.request('a=x ok'));
     });
@@ -53,7 +54,7 @@ for (const [size, input, viewport] of [
       await expect(user.cell(/^S\d, instance 1, decided/)).toHaveCount(3);
       await expect(page.locator('.details-toggle')).toHaveAttribute('aria-expanded', 'false');
       await user.send('Put', 'a=z ok');
-      await user.playUntil(caption(user, /a=z succeeded/));
+      await user.playUntil(caption(user, says.answered({ value: 'a=z' })));
     });
 
     test('one click blocks garbage collection, and a restart releases it', async ({ page }) => {
@@ -101,7 +102,8 @@ test('Present steps through six stops of garbage collection, fills the screen an
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await user.choose('Experiments', 'Block garbage collection');
   await expect(heading).toContainText('so it keeps the entry');
-  for (const text of ['Min moves to 1', 'crashes', 'must keep', 'restarts', 'Min moves to 4']) {
+  const minMoves = (min: number) => says.minMovesInExperiment({ min });
+  for (const text of [minMoves(1), 'crashes', 'must keep', 'restarts', minMoves(4)]) {
     await user.button('Next').click();
     await expect(heading).toContainText(text);
   }
@@ -207,7 +209,7 @@ test('the cluster’s picture has the experiments in their menu in a small windo
 
 for (const [experiment, ending, value] of [
   ['Race two proposers', 'b=y won', 'b=y'],
-  ['Make a hole', 'a no-op filled the hole', 'no-op'],
+  ['Make a hole', says.noOpInExperiment(), 'no-op'],
 ] as const)
   test(`in PMMC, ${experiment} plays to the round that its last caption names`, async ({
     page,
@@ -237,7 +239,7 @@ test('arrows slide when their room changes during play', async ({ page }) => {
   const user = await openSandbox(page, 'mouse', '&protocol=multi');
   await user.activate(user.button('Put'));
   const arrow = page.locator('[data-message][data-status="delivered"] .timeline-line').last();
-  await user.playUntil(caption(user, 'is now chosen'));
+  await user.playUntil(caption(user, asText(says.nowChosen())));
   const picture = page.locator('.timeline > svg');
   const width = await picture.getAttribute('width');
   await page.setViewportSize({ width: 1800, height: 768 });

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { says } from '../../src/testing/captions.testkit.ts';
 import { listControlsUnderNotice } from '../support/notice.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
 import { expect, test } from '../support/test.ts';
@@ -49,9 +50,9 @@ test('Slow down instead replaces a crash, and the caption compares the requestâ€
 test('one button ends the duel', async ({ page }) => {
   const scope = await openSandbox(page);
   await scope.button('Duel').click();
-  await expectOutcome(scope, /from different ballots/);
+  await expectOutcome(scope, says.differentBallots());
   await scope.button('Switch on random backoff').click();
-  await scope.playUntil(scope.narration.filter({ hasText: /Backoff ended the duel/ }));
+  await scope.playUntil(scope.narration.filter({ hasText: says.duelEnded({ cause: 'Backoff' }) }));
   await expect(scope.pictureChoice('Messages')).toBeChecked();
   await scope.button('Go to end').click();
   await scope.playUntil(scope.cell(/^S1, key\/value store: (?=.*a: x)(?=.*b: y)/));
@@ -136,7 +137,7 @@ test('each side of a partition gets a request, and only the majority answers', a
   await expect(menu).toContainText('â†’S3 only');
   await menu.click();
   await scope.button('Put from every client at once').click();
-  await expectOutcome(scope, /cut off from a majority/);
+  await expectOutcome(scope, says.cutOff());
   await menu.click();
   const requests = page.getByRole('list', { name: 'Requests' }).getByRole('button');
   await expect(requests).toHaveText([/^C2: a=y waiting at S3$/, /^C1: a=x ok/]);

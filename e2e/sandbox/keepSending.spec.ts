@@ -51,7 +51,9 @@ test('a busy log outgrows Min while a server is down, and all catch up after its
   await scope.playUntil(scope.cell(/^S1, instance 8, decided/));
   const heldMin = Math.max(...(await readMins()));
   expect(heldMin).toBeLessThan(6);
-  await expect(scope.narration).toHaveText(/S3 is down.*S3 is holding up garbage collection/);
+  await expect(scope.narration).toHaveText(
+    inOrder('S3 is down', says.holdsUpCollection({ server: 'S3' })),
+  );
   expect(await countStores()).toBeGreaterThan(1);
 
   await restartAndCatchUp(scope);

@@ -1,4 +1,5 @@
 import type { Locator } from '@playwright/test';
+import { says } from '../../src/testing/captions.testkit.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -77,7 +78,7 @@ test('a clerk retries after its reply is dropped, and the append happens once', 
   await reply.click();
   await expect(reply).toHaveCount(0);
   await scope.stepUntil(/C2 has no reply from S1/);
-  await scope.stepUntil(/C2 retried/);
+  await scope.stepUntil(says.retried({ client: 'C2' }));
   await scope.step(12);
   for (const name of ['S1', 'S2', 'S3']) {
     await expect(service.replica(name)).not.toHaveAccessibleName(/onceonce/);

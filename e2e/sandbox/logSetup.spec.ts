@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import { asText, says } from '../../src/testing/captions.testkit.ts';
 import { axe } from '../support/axe.ts';
 import { LogSetup } from '../support/logSetup.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
@@ -7,8 +8,11 @@ import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1280, height: 720 } });
 
-const TAKEOVER_END =
-  'S3 adopted B in slot 2 from S2’s promise, and a no-op filled the hole in slot 1.';
+const TAKEOVER_END = asText(
+  'S3 adopted B in slot 2 from S2’s promise, and a ',
+  says.noOpFilledHole({ place: 'slot 1' }),
+  '.',
+);
 
 async function openSandbox(page: Page): Promise<LogSetup> {
   await page.goto('./#view=sandbox');
@@ -26,14 +30,20 @@ for (const [preset, cells, ending] of [
   [
     'Two holes',
     'S3, slot 4, decided',
-    'No-ops filled the holes in slots 2 and 3, so a+=2 could be applied.',
+    asText(
+      'No-ops ',
+      says.holesFilled({ slots: 'slots 2 and 3' }),
+      ', ',
+      says.couldBeApplied({ value: 'a+=2' }),
+      '.',
+    ),
   ],
 ])
   test(`four clicks play "${preset}" to its end`, async ({ page }) => {
     await page.clock.install();
     const { scope } = await openSandbox(page);
     for (const name of ['Set up a log…', preset, 'Begin here']) await scope.button(name).click();
-    await expect(scope.narration).toContainText('Suppose the servers hold this.');
+    await expect(scope.narration).toContainText(asText(says.logIntroduced(), '.'));
     await expect(scope.cell(cells)).toBeVisible();
     await expect(scope.position).toHaveValue('0');
     await scope.stopClock();

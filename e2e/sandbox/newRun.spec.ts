@@ -1,4 +1,4 @@
-import { says } from '../../src/testing/captions.testkit.ts';
+import { asText, says } from '../../src/testing/captions.testkit.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -45,7 +45,7 @@ test('a new run can have a leader and clients', async ({ page }) => {
 
   await expect(page.getByRole('combobox', { name: 'When preempted' })).toHaveValue('retry');
   await expect(scope.panel('Key/value')).toContainText('C2');
-  await expect(scope.narration).toContainText('S2 has been elected leader.');
+  await expect(scope.narration).toContainText(asText(says.firstLeader({ server: 'S2' }), '.'));
   await scope.button('Step back').click();
   await expect(scope.narration).toContainText('promise of 1.S2');
 });

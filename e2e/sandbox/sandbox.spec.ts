@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { says } from '../../src/testing/captions.testkit.ts';
+import { asText, says } from '../../src/testing/captions.testkit.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
 import { expect, test } from '../support/test.ts';
 import { Visitor } from '../support/visitor.ts';
@@ -131,7 +131,9 @@ test('a stuck Put says why without moving anything, and the remedy finishes it',
   await user.lane('S3').click();
   await user.button('Put').click();
   await user.playUntil(
-    user.narration.getByText('No majority: only 1 of 3 servers is up, and 2 are needed.'),
+    user.narration.getByText(
+      asText(says.noMajority({ up: 1, total: 3, verb: 'is', needed: 2 }), '.'),
+    ),
   );
   await user.button('Pause').click();
   await user.playUntil(user.button('Play'));

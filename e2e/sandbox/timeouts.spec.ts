@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { says } from '../../src/testing/captions.testkit.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
 import { expect, test } from '../support/test.ts';
@@ -25,7 +26,7 @@ test('slow heartbeats are set in the form, drawn to scale and undone', async ({ 
   await form.getByRole('button', { name: 'Change' }).click();
 
   await scope.toEnd();
-  await expect(scope.narration).toContainText('One election follows another');
+  await expect(scope.narration).toContainText(says.electionsRepeat());
   await expect(page.getByRole('img', { name: /^S\d: timed out after/ }).first()).toBeAttached();
   await expectAccessible(page);
   await scope.button('Undo').click();

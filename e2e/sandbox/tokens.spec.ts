@@ -1,3 +1,4 @@
+import { says, startsWith } from '../../src/testing/captions.testkit.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
 import { expect, test } from '../support/test.ts';
 import { Visitor } from '../support/visitor.ts';
@@ -123,7 +124,7 @@ test('in the cluster, pointing at a message and the focus on a server say why', 
   const cluster = page.getByRole('region', { name: 'Cluster', exact: true });
   const card = page.locator('.reason-card');
   await cluster.getByRole('button', { name: /^prepare 1\.S1, S1 to S2/ }).hover();
-  await expect(card).toHaveText(/^S1 starts a round for apple/);
+  await expect(card).toHaveText(startsWith(says.roundStarted({ server: 'S1', value: 'apple' })));
   await page.keyboard.press('Tab');
   await cluster.getByRole('button', { name: 'S3, up', exact: true }).focus();
   await expect(card).toHaveText('In instance 0, S3 holds nothing yet.');

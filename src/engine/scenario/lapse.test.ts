@@ -158,6 +158,7 @@ test.each([
   [
     'multi',
     'append-twice',
+    // These words belong to a rule's own sentence.
     'S1 applies slot 2: C1’s request k+=x. Without the bug, S1 skips slot 2: k+=x appears earlier in the log and is applied only once.',
   ],
 ])('the deed of %s %s is the act that a correct server would not do', (protocol, id, deed) => {

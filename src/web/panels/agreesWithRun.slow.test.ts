@@ -12,6 +12,7 @@ import { getSubject } from '#engine/session/views/subject';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { encodeReconfiguration } from '#protocols/shared/reconfiguration';
+import { asText, says } from '#testing/captions.testkit';
 import { openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
@@ -79,7 +80,7 @@ test.each(['basic', 'multi', 'pmmc'])(
     session.actions.perform({ type: 'cut', link: { from: 4, to: 2 } }, '');
     isolateServer(session, 3);
     // Basic Paxos is at rest at once, and so has its outcome.
-    expect(caption()).toContain(protocol === 'basic' ? 'can still reach a majority' : 'S3');
+    expect(caption()).toContain(protocol === 'basic' ? asText(says.majorityReachable()) : 'S3');
     for (const again of [() => {}, () => [session.actions.undo(), session.actions.redo()]]) {
       again();
       const types = state().trace.actions.map((step) => session.record.eventAt(step).type);

@@ -7,6 +7,7 @@ import { hidesCalls } from '#engine/session/lesson/slideOptions';
 import { getHighestSlot, getLogCell } from '#engine/snapshot/logCells';
 import { getMessageSlot } from '#engine/snapshot/messageTitles';
 import { formatValue } from '#protocols/shared/ruleText';
+import { asText, says } from '#testing/captions.testkit';
 import { COURSE_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createLessonFixture } from '#testing/engine/session/lessonPlayer.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
@@ -79,6 +80,7 @@ const listProblems = (whatIfs) =>
 
 test.each([
   ['why-paxos', 2, 1, 'S1 tried again with ballot 2.S1, and got a=x chosen in instance 0.'],
+  // These words belong to the end of a what-if.
   ['why-paxos/ask-first', 2, 19, 'a=x was chosen in ballot 2.S1, and that stands.'],
   ['why-paxos/forgetting', 3, 24, 'S3 has learned it. Only then did its Min rise to 1.'],
   ['why-paxos/promise', 3, 7, 'a=x'],
@@ -125,8 +127,14 @@ test('taking back the only drop returns to the slide, although its own loss was 
 });
 
 test.each([
-  ['hole', 4, 2, 'A no-op fills a hole in instance 0. S2 is down, but had already voted.'],
+  [
+    'hole',
+    4,
+    2,
+    asText(says.noOpFillsHole({ place: 'instance 0' }), '. S2 is down, but had already voted.'),
+  ],
   ['one-request', 3, 1, 'A no-op is an empty value.'],
+  // These words belong to the end of a what-if.
   ['ask-first', 2, 3, 'a=x was chosen in ballot 2.S1, and that stands.'],
 ])(
   'on the tour’s %s, slide %i, a crash of S%i is explained',

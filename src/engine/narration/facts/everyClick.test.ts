@@ -2,6 +2,7 @@ import { range, sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { formatAddress } from '#simulator/address';
+import { says, startsWith } from '#testing/captions.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import {
   listBandNames,
@@ -170,7 +171,11 @@ function improvise(protocol, seed) {
     if (!run.rest(40)) continue;
     const caption = run.caption();
     // Without a fault the caption is the answer's own, which the tests of the rules check.
-    if (/^C\d gets a reply/.test(caption) && run.state().trace.actions.length === 0) continue;
+    if (
+      startsWith(says.replyReceived({ client: /C\d/ })).test(caption) &&
+      run.state().trace.actions.length === 0
+    )
+      continue;
     expect(
       findFalseSentences(caption, observeRun(run)),
       `seed ${seed}, round ${round}: ${caption}`,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { renderPhrase } from '#protocols/shared/phrase';
-import { says, wholeCaption } from '#testing/captions.testkit';
+import { asText, says, wholeCaption } from '#testing/captions.testkit';
 import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { getText } from '../../../web/diagrams/timeline/types/marks.ts';
 import { blendLayouts } from '../../../web/diagrams/timeline/view/useSlidingLayout.ts';
@@ -45,9 +45,13 @@ describe('the subject', () => {
     run.act({ type: 'restart', node: 3 });
     run.rest();
     expect(run.caption()).toBe(
-      'S3 has caught up on instances 0 and 1: it learned the values from S1.',
+      asText(
+        says.caughtUp({ server: 'S3', slots: 'instances 0 and 1' }),
+        ': it learned the values from S1.',
+      ),
     );
     expect(getLabels(run)).toContain('decided a=1');
+    // These words belong to the name of a band.
     expect(listBandNames(run.layout()).at(-1)).toMatch(/^S3 catches up: caught up/);
     const last = run.state().trace.notables.findLast(({ kind }) => kind === 'decide');
     expect([last.server, last.seq]).toEqual([3, run.state().getCurrentSlot()]);
@@ -90,7 +94,7 @@ describe('the subject', () => {
     dropNext(run, 'accept', ({ to }) => to === 3);
     run.act({ type: 'crash', node: 1 });
     run.rest();
-    expect(run.caption()).toContain('from its own vote');
+    expect(run.caption()).toMatch(says.fromOwnVote());
     expect(getLabels(run)).toContainEqual(expect.stringMatching(/own vote a=x/));
     expect(listBandNames(run.layout())[0]).toBe('instance 0 a=x: ★ chosen, nobody knows');
   });
@@ -194,7 +198,12 @@ describe('a new run', () => {
     [{ type: 'crash', node: 2 }, /^S1 [^.]*leader\. S1 and S3 timed out almost together/],
     [
       { type: 'partition', groups: [[2], [1, 3]] },
-      /^S1 [^.]*leader\. S2 .*leads, but cannot reach a majority\.$/,
+      wholeCaption(
+        /S1 [^.]*leader\. /,
+        says.stillBelieves({ server: 'S2' }),
+        ', ',
+        says.majorityUnreachable(),
+      ),
     ],
   ])('plays the election after %j', (event, caption) => {
     const run = openRun({ protocol: 'multi' });
@@ -211,7 +220,7 @@ describe('a new run', () => {
 
   test('with several leaders says so, and its duel is named', { tags: ['slow'] }, () => {
     const run = openRun({ protocol: 'pmmc', preemption: 'retry' });
-    expect(run.caption()).toContain('S1, S2 and S3 each believe that they lead.');
+    expect(run.caption()).toContain(asText(says.eachBelieves({ servers: 'S1, S2 and S3' }), '.'));
     run.call();
     expect(getHoldUp(run)).toMatchObject({
       text: expect.stringContaining('keep preempting each other'),
@@ -279,6 +288,9 @@ test('the step that chooses a value by replacing a vote says so', () => {
   dropNext(run, 'prepare', ({ to }) => to === 1);
   for (let i = 0; i < 3; i++) run.session.playback.stepToChange();
   expect(run.caption()).toBe(
-    'pear is now chosen in instance 0: S1 and S3 accepted it at 1.S3, replacing S1’s vote for apple at 1.S1.',
+    asText(
+      says.nowChosen({ value: 'pear', place: 'instance 0' }),
+      ': S1 and S3 accepted it at 1.S3, replacing S1’s vote for apple at 1.S1.',
+    ),
   );
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { describeKvRule } from '#protocols/shared/kv/index';
 import { renderPhrase } from '#protocols/shared/phrase';
+import { asText, says } from '#testing/captions.testkit';
 import { collectRuleSentences } from '#testing/claims/sentenceChecker.testkit';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 
@@ -19,8 +20,8 @@ test.each([
   ['no-promise-check', 'A at 1.S1, although it has promised 1.S3, which is higher.', 'is lower'],
   [
     'same-ballots',
-    'although that ballot is not higher than its previous promise, 1.S1.',
-    'S1, which is higher than its previous promise, 1.S1',
+    asText('although that ballot is not ', says.higherPromise({ ballot: '1.S1' }), '.'),
+    asText('S1, which is ', says.higherPromise({ ballot: '1.S1' })),
   ],
   [
     'small-quorum',

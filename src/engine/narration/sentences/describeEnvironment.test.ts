@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { asText, says } from '#testing/captions.testkit';
 import {
   LATE_REJECTION_SCRIPT,
   TAKEOVER_SCRIPT,
@@ -38,7 +39,11 @@ test('a heartbeat check reports that the leader is alive, also on the leader its
 
 test('a leader’s headline describes its request, not its own vote', () => {
   expect(describeScript(TAKEOVER_SCRIPT)[4]?.headline).toBe(
-    'S1 believes it leads, so it proposes A in slot 1 with 1.S1 without another phase 1.',
+    asText(
+      'S1 believes it leads, so it proposes A in slot 1 with 1.S1 ',
+      says.withoutPhase1(),
+      '.',
+    ),
   );
 });
 
@@ -49,6 +54,6 @@ test('a lost message is named with its slot', () => {
     ...TAKEOVER_SCRIPT.slice(4, 6),
   ]).slice(1);
   expect(asked?.details.map(({ text }) => text)).toContain(
-    'The accept 1.S1 in slot 1 to S2 is lost: the link from S1 to S2 is cut.',
+    asText('The accept 1.S1 in slot 1 to S2 ', says.lostOnCutLink({ from: 'S1', to: 'S2' }), '.'),
   );
 });

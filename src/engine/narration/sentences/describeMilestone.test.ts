@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { phrase, renderPhrase } from '#protocols/shared/phrase';
 import { nameValue } from '#protocols/shared/ruleText';
+import { asText, says } from '#testing/captions.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { start } from '#testing/engine/scenario/cluster.testkit';
 import { toSentence } from './toSentence.ts';
@@ -10,13 +11,21 @@ test('a Put is told in short sentences', () => {
   run.call();
   run.session.playback.showPhaseCaption();
   expect([run.caption(), ...run.goByPhase().map(({ caption }) => caption)]).toEqual([
-    'C1 sends the request a=x to S1.',
-    'S1 proposes a=x in instance 0 and sends prepare.',
-    'A majority promised, so S1 sends accept for a=x.',
-    'A majority accepted, so a=x is now chosen.',
-    'S1 learns that a=x is chosen.',
+    asText(says.requestSent({ client: 'C1', value: 'a=x' }), ' to S1.'),
+    asText(
+      says.proposes({ server: 'S1', value: 'a=x', place: 'instance 0' }),
+      ' and sends prepare.',
+    ),
+    asText(says.majorityPromised(), ', so ', says.acceptSent({ server: 'S1', value: 'a=x' }), '.'),
+    asText(says.majorityAccepted({ value: 'a=x' }), '.'),
+    asText(says.learnsChosen({ server: 'S1', value: 'a=x' }), '.'),
     'S1 has applied a=x and replies to C1.',
-    'C1 gets a reply from S1: a=x succeeded.',
+    asText(
+      says.replyReceived({ client: 'C1', server: 'S1' }),
+      ': ',
+      says.answered({ value: 'a=x' }),
+      '.',
+    ),
   ]);
 });
 
@@ -24,7 +33,12 @@ test('two steps of a round at one instant are told in their order', () => {
   const run = openRun({ peers: 1 });
   run.call();
   expect(run.goByPhase(1)[0].caption).toBe(
-    'a=x is now chosen in instance 0, and S1 learns that a=x is chosen.',
+    asText(
+      says.nowChosen({ value: 'a=x', place: 'instance 0' }),
+      ', and ',
+      says.learnsChosen({ server: 'S1', value: 'a=x' }),
+      '.',
+    ),
   );
 });
 
@@ -33,16 +47,23 @@ test('a no-op has an article in every phase', () => {
   run.act(start(1, 0, 'no-op'));
   run.session.playback.showPhaseCaption();
   expect([run.caption(), ...run.goByPhase(3).map(({ caption }) => caption)]).toEqual([
-    'S1 proposes a no-op in instance 0 and sends prepare.',
-    'S1’s majority reported no vote, so S1 sends accept for the no-op.',
-    'A majority accepted, so the no-op is now chosen.',
-    'S1 learns that the no-op is chosen.',
+    asText(
+      says.proposes({ server: 'S1', value: 'a no-op', place: 'instance 0' }),
+      ' and sends prepare.',
+    ),
+    asText(
+      'S1’s majority reported no vote, so ',
+      says.acceptSent({ server: 'S1', value: 'the no-op' }),
+      '.',
+    ),
+    asText(says.majorityAccepted({ value: 'the no-op' }), '.'),
+    asText(says.learnsChosen({ server: 'S1', value: 'the no-op' }), '.'),
   ]);
 });
 
 test.each([
-  ['no-op', 'The no-op is now chosen.'],
-  ['pear', 'pear is now chosen.'],
+  ['no-op', 'The no-op wins.'],
+  ['pear', 'pear wins.'],
 ])('a sentence can begin with the value %s', (value, expected) => {
-  expect(renderPhrase(toSentence(phrase`${nameValue(value)} is now chosen`))).toBe(expected);
+  expect(renderPhrase(toSentence(phrase`${nameValue(value)} wins`))).toBe(expected);
 });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { keyedHash, randomIntBetween } from '#lib/random';
 import { parseAddress } from '#simulator/address';
+import { anyOf, asText, says, startsWith } from '#testing/captions.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { applyRemedy } from '../../session/playback/userActions.ts';
@@ -85,7 +86,11 @@ describe.each(PROTOCOLS)('under %s', (protocol) => {
     for (const node of [2, 3]) sandbox.act({ type, node });
     expect(sandbox.holdUp()).toBeNull();
     sandbox.put();
-    expectHoldUp(sandbox, 'No majority: only 1 of 3 servers is up, and 2 are needed.', label);
+    expectHoldUp(
+      sandbox,
+      asText(says.noMajority({ up: 1, total: 3, verb: 'is', needed: 2 }), '.'),
+      label,
+    );
   });
 
   test('an even partition holds up a Put', { tags: ['slow'] }, () => {
@@ -103,7 +108,7 @@ describe.each(PROTOCOLS)('under %s', (protocol) => {
     expectHoldUp(sandbox, 'C1 cannot reach any server.', 'Heal the network');
     sandbox.act({ type: 'partition', groups: [[1, C1], sandbox.servers.slice(1)] });
     sandbox.put();
-    const text = 'C1 reaches only S1, which is cut off from a majority.';
+    const text = asText('C1 reaches only S1, which is ', says.cutOff(), '.');
     expectHoldUp(sandbox, text, 'Heal the network');
   });
 
@@ -166,7 +171,7 @@ describe.each(PROTOCOLS)('under %s', (protocol) => {
   test('a lost majority is named before held messages', () => {
     const sandbox = holdAll(['accept', 'p2a'], 2);
     for (const node of [1, 2]) sandbox.act({ type: 'crash', node });
-    expect(sandbox.holdUp().text).toMatch(/^No majority/);
+    expect(sandbox.holdUp().text).toMatch(startsWith(says.noMajority()));
   });
 });
 
@@ -180,7 +185,7 @@ test.each([
   sandbox.put();
   // The replicas poll at about 10 s and then at about 20 s.
   sandbox.play(11_000);
-  expect(sandbox.holdUp().text).toMatch(/a majority is 2|No server can reach a majority/);
+  expect(sandbox.holdUp().text).toMatch(anyOf('a majority is 2', says.noServerReachesMajority()));
   sandbox.act(repair);
   expect([sandbox.watch(5000), sandbox.isWaiting()]).toEqual([[null], true]);
   expect([sandbox.watch(30_000), sandbox.isWaiting()]).toEqual([[null], false]);
@@ -190,7 +195,7 @@ test('a proposal without a client is held up too', () => {
   const sandbox = openSandbox('basic');
   sandbox.act({ type: 'partition', groups: [[1], [2, 3]] });
   sandbox.act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'x' } });
-  expect(sandbox.holdUp().text).toBe('S1 is cut off from a majority.');
+  expect(sandbox.holdUp().text).toBe(asText('S1 is ', says.cutOff(), '.'));
   applyRemedy(sandbox.session.actions, sandbox.holdUp().remedy);
   expect(sandbox.holdUp()).toBeNull();
 });
@@ -220,7 +225,7 @@ describe('with a Multi-Paxos leader', () => {
     const { sandbox, leader, others } = elect();
     for (const from of others) sandbox.act({ type: 'cut', link: { from, to: leader } });
     sandbox.put();
-    const text = `S${leader} cannot hear from a majority, but its heartbeats still arrive, so nobody starts an election.`;
+    const text = asText(says.electionPrevented({ server: `S${leader}` }), '.');
     expectHoldUp(sandbox, text, 'Heal the network');
   });
 
@@ -272,10 +277,11 @@ function expectTrue(text: string, sandbox): void {
   }
   const named = (list: string) => list.match(/[SC]\d/g).map(parseAddress);
   const isLeader = (name) => sandbox.leaders().some(({ address }) => address === named(name)[0]);
+  const clause = (...parts) => startsWith(...parts, /$/);
   const claims: [RegExp, (...parts: string[]) => boolean][] = [
-    [/^No majority: all servers are down$/, () => up.length === 0],
+    [clause(says.noMajority(), ': ', says.allServersDown()), () => up.length === 0],
     [
-      /^No majority: only (\d) of (\d) servers (?:is|are) up, and (\d) are needed$/,
+      clause(says.noMajority({ up: /(\d)/, total: /(\d)/, verb: /is|are/, needed: /(\d)/ })),
       (count, all, size) =>
         +size === Math.floor(+all / 2) + 1 &&
         +count === up.length &&
@@ -283,7 +289,7 @@ function expectTrue(text: string, sandbox): void {
         2 * +count <= +all,
     ],
     [
-      /^No server can reach a majority: (.*)$/,
+      clause(says.noServerReachesMajority(), /: (.*)/),
       (why) => up.every(isCutOff) && why.split(', and ').every(holds),
     ],
     [
@@ -292,15 +298,15 @@ function expectTrue(text: string, sandbox): void {
     ],
     [/^C1 cannot reach any server$/, () => contacts(C1).length === 0],
     [
-      /^C1 reaches only (.*), which (?:is|are) cut off from a majority$/,
+      clause(/C1 reaches only (.*), which (?:is|are) /, says.cutOff()),
       (list) => `${named(list)}` === `${contacts(C1)}` && named(list).every(isCutOff),
     ],
     [
-      /^The leader, (S\d), is cut off from a majority$/,
+      clause(/The leader, (S\d), is /, says.cutOff()),
       (name) => isLeader(name) && isCutOff(named(name)[0]),
     ],
     [
-      /^(S\d) cannot hear from a majority, but its heartbeats still arrive, so nobody starts an election$/,
+      clause(says.electionPrevented({ server: /(S\d)/ })),
       (name) => {
         const [leader] = named(name);
         return isLeader(name) && isCutOff(leader) && up.every((one) => !isCut(leader, one));

@@ -1,5 +1,6 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { asText, says } from '#testing/captions.testkit';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
 import { observeRun } from '#testing/claims/outcome.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
@@ -40,15 +41,26 @@ test('of two leaders that propose at once, the one that can win is named, and so
   run.goByPhase();
   run.call(0, 'get', '');
   expect(listCheckedCaptions(run, 1)).toEqual([
-    'S1 proposes “get a” in slot 2 without another phase 1.',
+    asText(
+      says.proposes({ server: 'S1', value: '“get a”', place: 'slot 2' }),
+      ' ',
+      says.withoutPhase1(),
+      '.',
+    ),
   ]);
-  expect(check(run, 'S2 proposes “get a” in slot 2.')).toEqual([
-    '“S2 proposes “get a” in slot 2” hides that S2 cannot reach a majority.',
+  expect(
+    check(run, asText(says.proposes({ server: 'S2', value: '“get a”', place: 'slot 2' }), '.')),
+  ).toEqual([
+    asText(
+      '“',
+      says.proposes({ server: 'S2', value: '“get a”', place: 'slot 2' }),
+      '” hides that S2 cannot reach a majority.',
+    ),
   ]);
   expect(listCheckedCaptions(run, 1)).toEqual([
-    'S1’s majority accepted, so “get a” is now chosen.',
+    asText('S1’s majority accepted, so ', says.nowChosen({ value: '“get a”' }), '.'),
   ]);
-  expect(check(run, 'A majority accepted, so “get a” is now chosen.')).toHaveLength(1);
+  expect(check(run, asText(says.majorityAccepted({ value: '“get a”' }), '.'))).toHaveLength(1);
 });
 
 test('the rejection of a higher ballot has its reason', () => {
@@ -57,7 +69,10 @@ test('the rejection of a higher ballot has its reason', () => {
   run.act({ type: 'heal' });
   run.call();
   expect(listCheckedCaptions(run, 2).at(-1)).toBe(
-    'a=x is now chosen in slot 1, and S3 rejects accept 1.S2, which it never promised.',
+    asText(
+      says.nowChosen({ value: 'a=x', place: 'slot 1' }),
+      ', and S3 rejects accept 1.S2, which it never promised.',
+    ),
   );
   expect(check(run, 'S3 rejects accept 1.S2.')).toHaveLength(1);
 });

@@ -3,6 +3,7 @@ import type { ClusterEvent } from '#protocols/api/world';
 import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { KV_RULE_DESCRIPTIONS } from '#protocols/shared/kv/ruleDescriptions';
 import { renderPhrase } from '#protocols/shared/phrase';
+import { asText, says } from '#testing/captions.testkit';
 import { decodeScenario, type Scenario } from '../../scenario/format/index.ts';
 import { createRun, type Snapshot } from '../../scenario/run.ts';
 import { getMessageAccessibleName } from '../../snapshot/messageTitles.ts';
@@ -51,41 +52,17 @@ describe('two proposers race', () => {
   ];
   const { lesson } = lessonOf(scenario({ seed: 17, timers: { retry: 20 } }, race), 25);
 
-  test('and every event has a headline', () => {
-    expect(lesson.map(({ headline }, i) => `${i + 1}. ${headline}`)).toMatchInlineSnapshot(`
-      [
-        "1. S1 starts a round for apple in instance 0: it sends prepare with ballot 1.S1.",
-        "2. S3 starts a round for pear in instance 0: it sends prepare with ballot 1.S3.",
-        "3. S2 promises 1.S3: it had promised nothing before.",
-        "4. S2 rejects prepare 1.S1: it has already promised 1.S3, which is higher.",
-        "5. S1 promises 1.S3, which is higher than its previous promise, 1.S1.",
-        "6. S3 rejects prepare 1.S1: it has already promised 1.S3, which is higher.",
-        "7. S3 has promises from 2 of 3 servers, a majority. No vote is reported, so S3 may propose its own value, pear.",
-        "8. S1 hears that S2 rejected 1.S1, having promised 1.S3. S1 has too few rejections to give up yet.",
-        "9. S1 abandons 1.S1: 2 of 3 servers rejected that ballot, which leaves too few for a majority. S1 will wait, and then retry.",
-        "10. S3 ignores S2’s promise of 1.S3: S3 already has enough promises.",
-        "11. pear is now chosen in instance 0: S2 and S3 accepted it at 1.S3 — and no server knows it yet.",
-        "12. S1 accepts pear at 1.S3: it has promised no higher ballot.",
-        "13. S1 retries with 2.S1, above 1.S3, the highest ballot it has seen.",
-        "14. S3 has votes for pear at 1.S3 from 2 of 3 servers, a majority. S3 decides that value and tells the others.",
-        "15. S3 ignores S1’s vote at 1.S3: S3 already knows the decision.",
-        "16. S3 promises 2.S1, which is higher than its previous promise, 1.S3. S3 reports its vote for pear at 1.S3.",
-        "17. S2 promises 2.S1, which is higher than its previous promise, 1.S3. S2 reports its vote for pear at 1.S3.",
-        "18. S1 has promises from a majority. The highest-ballot vote reported is pear at 1.S3, so S1 must propose pear, not apple.",
-        "19. S3 tells S1 that pear is chosen at 1.S3: now S1 has decided too.",
-        "20. S1 ignores S2’s promise of 2.S1: S1 already knows the decision.",
-        "21. S3 tells S2 that pear is chosen at 1.S3: now S2 has decided too.",
-        "22. S3 accepts pear at 2.S1: it has promised no higher ballot. This replaces its vote for pear at 1.S3.",
-        "23. S2 accepts pear at 2.S1: it has promised no higher ballot. This replaces its vote for pear at 1.S3.",
-        "24. S1 ignores S2’s vote at 2.S1: S1 already knows the decision.",
-        "25. S1 ignores S3’s vote at 2.S1: S1 already knows the decision.",
-      ]
-    `);
+  test('and every event has a headline', async () => {
+    const lines = lesson.map(({ headline }, i) => `${i + 1}. ${headline}\n`);
+    await expect(lines.join('')).toMatchFileSnapshot('raceHeadlines.txt');
   });
 
   test('and the value is chosen once, before any server knows it', () => {
     expect(lesson.flatMap(({ chosen }) => chosen ?? [])).toEqual([
-      'pear is now chosen in instance 0: S2 and S3 accepted it at 1.S3 — and no server knows it yet.',
+      asText(
+        says.nowChosen({ value: 'pear', place: 'instance 0' }),
+        ': S2 and S3 accepted it at 1.S3 — and no server knows it yet.',
+      ),
     ]);
   });
 
@@ -112,18 +89,34 @@ describe('a headline', () => {
     expect(
       headlines(start('S1', 'a'), start('S2', 'b', 4), deliver('S1', 'S3', 'prepare')),
     ).toEqual([
-      'S1 starts a round for a in instance 0: it sends prepare with ballot 1.S1.',
-      'S2 starts a round for b in instance 4: it sends prepare with ballot 1.S2.',
-      'Instance 0: S3 promises 1.S1: it had promised nothing before.',
+      asText(
+        says.roundStarted({ server: 'S1', value: 'a' }),
+        ' in instance 0: ',
+        says.prepareSent({ ballot: '1.S1' }),
+        '.',
+      ),
+      asText(
+        says.roundStarted({ server: 'S2', value: 'b' }),
+        ' in instance 4: ',
+        says.prepareSent({ ballot: '1.S2' }),
+        '.',
+      ),
+      asText('Instance 0: S3 promises 1.S1: ', says.firstPromise(), '.'),
     ]);
   });
 
   test('in a single-server cluster is the decision', () => {
     const { lesson } = lessonOf(scenario({ peers: 1 }, [start('S1', 'a')]));
     expect(lesson[0]?.headline).toBe(
-      'S1 has votes for a at 1.S1 from 1 of 1 servers, a majority. S1 decides that value and tells the others.',
+      asText(
+        'S1 has votes for a at 1.S1 from 1 of 1 servers, a majority. ',
+        says.decidesAndTells({ server: 'S1' }),
+        '.',
+      ),
     );
-    expect(lesson[0]?.chosen).toBe('a is now chosen in instance 0: S1 accepted it at 1.S1.');
+    expect(lesson[0]?.chosen).toBe(
+      asText(says.nowChosen({ value: 'a', place: 'instance 0' }), ': S1 accepted it at 1.S1.'),
+    );
   });
 
   test('of a violation says what went wrong', () => {
@@ -144,7 +137,10 @@ describe('a headline', () => {
     const last = lesson.at(-1);
     expect(last?.headline).toBe('Safety violated: two different values are chosen in instance 0.');
     expect(last?.chosen).toBe(
-      'b is now chosen in instance 0: S2 and S3 accepted it at 1.S3, although a already was.',
+      asText(
+        says.nowChosen({ value: 'b', place: 'instance 0' }),
+        ': S2 and S3 accepted it at 1.S3, although a already was.',
+      ),
     );
   });
 });
@@ -164,14 +160,16 @@ describe('user actions on messages', () => {
       'The prepare 1.S1 from S1 to S2 is dropped.',
       'The prepare 1.S1 from S1 to S3 is held until it is released: to S3 it only looks slow.',
       'The prepare 1.S1 from S1 to S3 is released and in flight again.',
-      'The prepare 1.S1 from S1 to S3 is duplicated: the network adds a copy.',
+      asText('The prepare 1.S1 from S1 to S3 ', says.duplicated(), '.'),
       'The prepare 1.S1 from S1 to S3 is dropped, but a copy of it is still in flight.',
     ]);
   });
 
   test('delivery to a crashed server', () => {
     const lines = headlines(start('S1', 'a'), { kill: 'S2' }, deliver('S1', 'S2', 'prepare'));
-    expect(lines.at(-1)).toBe('The prepare 1.S1 from S1 to S2 is lost, because S2 is down.');
+    expect(lines.at(-1)).toBe(
+      asText('The prepare 1.S1 from S1 to S2 ', says.lostAtDownServer({ server: 'S2' }), '.'),
+    );
   });
 });
 
@@ -193,7 +191,11 @@ describe('a lost decision', () => {
       `The “decided” message for 1.S1 from S1 to S3 is dropped. ${never}`,
     );
     expect(source({}, { kill: 'S3' }, { deliver: toS3 }).at(-1)?.headline).toBe(
-      `The “decided” message for 1.S1 from S1 to S3 is lost, because S3 is down. ${never}`,
+      asText(
+        'The “decided” message for 1.S1 from S1 to S3 ',
+        says.lostAtDownServer({ server: 'S3' }),
+        `. ${never}`,
+      ),
     );
     const cut = lessonOf(
       scenario({ delivery: 'manual' }, [
@@ -203,7 +205,11 @@ describe('a lost decision', () => {
       ]),
     ).lesson.at(-1);
     expect(cut?.details.at(-1)?.text).toBe(
-      `The “decided” message for 1.S1 to S3 is lost: the link from S1 to S3 is cut. ${never}`,
+      asText(
+        'The “decided” message for 1.S1 to S3 ',
+        says.lostOnCutLink({ from: 'S1', to: 'S3' }),
+        `. ${never}`,
+      ),
     );
   });
 
@@ -228,8 +234,8 @@ describe('server faults', () => {
     expect(
       headlines(start('S1', 'a'), { kill: 'S2' }, { kill: 'S1' }, { restart: 'S2' }).slice(1),
     ).toEqual([
-      'S2 crashes; what it promised and accepted stays on its disk.',
-      'S1 crashes; what it promised and accepted stays on its disk, but its proposal in progress is lost.',
+      asText(says.stateOnDisk({ server: 'S2' }), '.'),
+      asText(says.stateOnDisk({ server: 'S1' }), ', but ', says.proposalLost(), '.'),
       'S2 is up again: it recovers its promises and accepted values from disk.',
     ]);
   });
@@ -264,7 +270,7 @@ describe('network faults', () => {
     ).toEqual([
       'The network is partitioned: S1 and S2 on one side, S3 on the other.',
       'The network is partitioned into 3 groups: S1 | S2 | S3.',
-      'The network is healed: no link is cut.',
+      asText(says.networkHealed(), '.'),
     ]);
   });
 
@@ -311,7 +317,7 @@ describe('network faults', () => {
     expect(lesson.at(-1)?.details.slice(-2)).toMatchObject([
       {
         rule: 'network.cut',
-        text: 'The prepare 1.S1 to S2 is lost: the link from S1 to S2 is cut.',
+        text: asText('The prepare 1.S1 to S2 ', says.lostOnCutLink({ from: 'S1', to: 'S2' }), '.'),
       },
       { rule: 'network.deaf', text: 'The prepare 1.S1 to S3 is lost: S3 is deaf.' },
     ]);

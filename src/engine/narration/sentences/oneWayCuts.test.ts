@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { asText, says } from '#testing/captions.testkit';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { getHoldUp } from '../../session/views/holdUp.ts';
 import { getLeaders } from '../../snapshot/requestOutlook.ts';
@@ -17,7 +18,7 @@ test.each([3, 5])(
   'with %i servers, a leader that can only send says why nobody replaces it',
   (peers) => {
     const { run, name } = cutIncomingLinks('multi', peers);
-    const reason = `${name} cannot hear from a majority, but its heartbeats still arrive, so nobody starts an election.`;
+    const reason = asText(says.electionPrevented({ server: name }), '.');
     run.goByPhase();
     expect(run.caption()).toBe(reason);
     run.call();
@@ -36,7 +37,12 @@ test.each(['multi', 'pmmc'])(
     const { run, name } = cutIncomingLinks(protocol, 3);
     run.call();
     const captions = run.goByPhase().map(({ caption }) => caption);
-    expect(captions).toContain(`${name} proposes a=x in slot 1, but cannot hear from a majority.`);
+    expect(captions).toContain(
+      asText(
+        says.proposes({ server: name, value: 'a=x', place: 'slot 1' }),
+        ', but cannot hear from a majority.',
+      ),
+    );
     expect(captions.join()).not.toContain('cannot reach');
   },
 );
@@ -53,6 +59,6 @@ test('a leader of PMMC that can only send is replaced, since its pongs need ping
   run.call();
   run.goByPhase();
   expect(run.caption()).toContain(
-    `${name} still believes that it leads, but cannot hear from a majority.`,
+    asText(says.stillBelieves({ server: name }), ', but cannot hear from a majority.'),
   );
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { encodeReconfiguration } from '#protocols/shared/reconfiguration';
 import { NO_OP } from '#protocols/shared/value';
-import { says } from '#testing/captions.testkit';
+import { asText, inOrder, says, wholeCaption } from '#testing/captions.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { makeTwoHoles } from '#testing/web/diagrams/contests.testkit';
@@ -36,10 +36,14 @@ test('a crash in the minority is said to leave a majority, before a request and 
   const run = openRun({});
   run.act({ type: 'crash', node: 3 });
   run.rest();
-  expect(close(run)).toBe('S1 and S2 can still reach a majority.');
+  expect(close(run)).toBe(asText('S1 and S2 ', says.majorityReachable(), '.'));
   run.call();
   expect(close(run)).toBe(
-    'A majority still got a=x chosen, but instance 0 cannot be forgotten without S3.',
+    asText(
+      'A majority still got a=x chosen, but instance 0 ',
+      says.cannotBeForgotten({ server: 'S3' }),
+      '.',
+    ),
   );
 });
 
@@ -47,7 +51,9 @@ test('a dropped accept is answered with the votes that were left', () => {
   const run = openRun({});
   run.call();
   run.act({ type: 'drop', wire: waitForMessages(run, 'accept').at(-1).id });
-  expect(close(run)).toBe('The votes of S1 and S2 were still a majority, so a=x was chosen.');
+  expect(close(run)).toBe(
+    asText('The votes of ', says.stillMajority({ servers: 'S1 and S2' }), ', so a=x was chosen.'),
+  );
 });
 
 test('a race is won by the higher ballot', () => {
@@ -64,14 +70,29 @@ test('a filled hole names the request that waited for it', { tags: ['slow'] }, (
   run.call();
   waitForMessages(run, 'promise');
   run.act({ type: 'crash', node: 1 });
-  expect(close(run)).toBe('A no-op filled the hole in instance 0, so a=x could be applied.');
+  expect(close(run)).toBe(
+    asText(
+      'A ',
+      says.noOpFilledHole({ place: 'instance 0' }),
+      ', ',
+      says.couldBeApplied({ value: 'a=x' }),
+      '.',
+    ),
+  );
 });
 
 test('a takeover names the old leader that has not heard of it', () => {
   const run = openRun({ protocol: 'multi' });
   run.act({ type: 'partition', groups: [[2], [1, 3]] });
   expect(close(run)).toBe(
-    'S1 took over as leader. S2 still believes that it leads, but cannot reach a majority.',
+    asText(
+      says.tookOver({ server: 'S1' }),
+      '. ',
+      says.stillBelieves({ server: 'S2' }),
+      ', ',
+      says.majorityUnreachable(),
+      '.',
+    ),
   );
 });
 
@@ -92,17 +113,26 @@ test('a Get that was cut off says what it returned, and where it went', { tags: 
   run.call(1, 'put', 'y');
   run.goByPhase();
   expect(close(run)).toBe(
-    'a=y was chosen in instance 1, because S3 could not reach a majority with “get a”. C1 is still waiting.',
+    asText(
+      says.wasChosen({ value: 'a=y', place: 'instance 1' }),
+      ', because S3 could not reach a majority with “get a”. ',
+      says.stillWaiting({ client: 'C1' }),
+      '.',
+    ),
   );
   run.act({ type: 'heal' });
   expect(close(run)).toBe(
-    '“get a” lost instance 1 to a=y, and was decided in instance 2 instead. C1’s Get returned y.',
+    asText(
+      '“get a” lost instance 1 to a=y, and was decided in instance 2 instead. ',
+      says.getReturned({ client: 'C1', result: 'y' }),
+      '.',
+    ),
   );
 });
 
 test.each([
-  ['a', 'C1’s Get returned x.'],
-  ['b', 'C1’s Get found nothing.'],
+  ['a', asText(says.getReturned({ client: 'C1', result: 'x' }), '.')],
+  ['b', asText(says.getFoundNothing({ client: 'C1' }), '.')],
 ])('a Get of %s that met a fault ends with “%s”', (key, result) => {
   const run = openRun({});
   run.call();
@@ -147,7 +177,11 @@ test('a stale Get says what it returned, and its request is drawn', { tags: ['sl
   run.call(0, 'get', '');
   run.goByPhase();
   expect(run.caption()).toBe(
-    'Safety violated: C1’s Get returned 1, which is not linearizable: it should have returned 2. The cause was the bug “Any server answers a get locally” at S2.',
+    asText(
+      'Safety violated: ',
+      says.getReturned({ client: 'C1', result: 1 }),
+      ', which is not linearizable: it should have returned 2. The cause was the bug “Any server answers a get locally” at S2.',
+    ),
   );
   const { arrows, firstStep } = run.layout().model;
   const strong = arrows.filter(({ focus, sent }) => focus !== 'past' && sent.step >= firstStep);
@@ -169,7 +203,10 @@ test('a follower that wins an election and is superseded is not said to lead sti
   const run = openRivalPmmcRun(5);
   run.act({ type: 'crash', node: 5 });
   expect(close(run)).toBe(
-    'S4 took over as leader. S3 also won an election, and believes that it leads.',
+    asText(
+      says.tookOver({ server: 'S4' }),
+      '. S3 also won an election, and believes that it leads.',
+    ),
   );
 });
 
@@ -185,7 +222,11 @@ test('of two PMMC leaders, the subject is the one that got the request chosen', 
   run.step(7);
   run.act({ type: 'crash', node: 3 });
   expect(close(run)).toBe(
-    'S1 and S2 rejected the late accept of a=x at 0.S3, having promised 1.S1. S2 leads now.',
+    asText(
+      'S1 and S2 ',
+      says.lateAcceptRejected({ value: 'a=x', ballot: '0.S3' }),
+      ', having promised 1.S1. S2 leads now.',
+    ),
   );
   expect(getLeaders(getWorld(run))).toEqual([1, 2]);
   expect(run.layout('ballots').columns.columns.at(-1).column.name).toBe('S2 became leader');
@@ -209,7 +250,13 @@ test('a Get with which its server catches up stays in bands', {
   while (run.goByPhase(1).length > 0) pictures.push(run.offer());
   expect([...new Set(pictures)]).toEqual([null]);
   expect(close(run)).toBe(
-    'S3 caught up on instances 0 to 2 in rounds of its own, from S2’s promises, before it answered C1. C1’s Get returned 3.',
+    asText(
+      'S3 ',
+      says.caughtUp({ slots: 'instances 0 to 2' }),
+      ' in rounds of its own, from S2’s promises, before it answered C1. ',
+      says.getReturned({ client: 'C1', result: 3 }),
+      '.',
+    ),
   );
   const { column } = run
     .layout('instances')
@@ -245,7 +292,12 @@ test('a proposal in a forgotten instance is said to be ignored', () => {
   start(run, 2, 'Z');
   run.rest();
   expect(run.caption()).toBe(
-    'S2 calls Start(0, Z). The call is ignored, because instance 0 is below S2’s Min, 2.',
+    asText(
+      says.startCalled({ server: 'S2', seq: 0, value: 'Z' }),
+      '. ',
+      says.startIgnored({ seq: 0, server: 'S2', min: 2 }),
+      '.',
+    ),
   );
 });
 
@@ -255,7 +307,14 @@ test('a hole’s caption names the source of its value, and that a retry was app
   run.act({ type: 'drop', wire: waitForMessages(run, 'accept').at(-1).id });
   run.act({ type: 'crash', node: 1 });
   expect(close(run)).toBe(
-    'S2 wanted a no-op, but had to adopt a=x in instance 0 from its own vote. a=x is in instances 0 and 1, but was applied only once.',
+    asText(
+      says.hadToAdopt({ server: 'S2', wanted: 'a no-op', value: 'a=x' }),
+      ' in instance 0 ',
+      says.fromOwnVote(),
+      '. a=x is in instances 0 and 1, but was ',
+      says.appliedOnce(),
+      '.',
+    ),
   );
 });
 
@@ -263,7 +322,11 @@ test('many losers are told by the first instance, which Ballots shows', { tags: 
   const run = openRun({ peers: 4, clerks: 4 });
   for (const client of range(4)) run.call(client, 'append', 'wxyz'[client]);
   expect(close(run)).toBe(
-    'a+=y lost instance 0 to a+=z, and was decided in instance 1 instead. a+=x is in instances 2 and 3, but was applied only once.',
+    asText(
+      'a+=y lost instance 0 to a+=z, and was decided in instance 1 instead. a+=x is in instances 2 and 3, but was ',
+      says.appliedOnce(),
+      '.',
+    ),
   );
 });
 
@@ -277,9 +340,24 @@ test('a duplicate that displaced a no-op is said to be applied once', { tags: ['
     return run.caption();
   });
   expect(captions).toEqual([
-    'S3 had to adopt a+=x from S1’s promise. S3 timed out after 70\u00a0ms, and its last timeout was 153\u00a0ms.',
-    'C1 retried, and S1 answered from its duplicate table, so a+=y was applied only once. S1 timed out after 69\u00a0ms, and its last timeout was 103\u00a0ms.',
-    expect.stringContaining('a+=z is in instances 2 to 4, but was applied only once.'),
+    asText(
+      'S3 ',
+      says.hadToAdopt({ value: 'a+=x' }),
+      ' from S1’s promise. S3 timed out after 70\u00a0ms, and ',
+      says.lastTimeout({ wait: '153\u00a0ms' }),
+      '.',
+    ),
+    asText(
+      says.retried({ client: 'C1' }),
+      ', and S1 answered from its duplicate table, so ',
+      says.appliedOnce({ value: 'a+=y' }),
+      '. S1 timed out after 69\u00a0ms, and ',
+      says.lastTimeout({ wait: '103\u00a0ms' }),
+      '.',
+    ),
+    expect.stringContaining(
+      asText('a+=z is in instances 2 to 4, but was ', says.appliedOnce(), '.'),
+    ),
   ]);
   expect(getSlotFacts(run.state().snapshot.facts, 3).proposed).toContain('no-op');
 });
@@ -289,7 +367,11 @@ test('a milestone that covers two instances names both', { tags: ['slow'] }, () 
     .goByPhase()
     .map(({ caption }) => caption);
   expect(captions.filter((caption) => caption.includes('adopts X'))).toEqual([
-    'S4 adopts X in instance 0 and sends accept for the no-op in instance 1.',
+    asText(
+      'S4 adopts X in instance 0 and ',
+      says.acceptSent({ value: 'the no-op' }),
+      ' in instance 1.',
+    ),
   ]);
 });
 
@@ -299,9 +381,15 @@ test('every hole below a decision is named', () => {
   run.goByPhase();
   start(run, 1, 'pear', 3);
   expect(run.goByPhase().map(({ caption }) => caption)).toContain(
-    'Instances 1 and 2 are holes, because instance 3 was decided first.',
+    asText('Instances 1 and 2 are holes, ', says.decidedFirst({ place: 'instance 3' }), '.'),
   );
-  expect(close(run)).toBe('pear is decided in instance 3, but instances 1 and 2 are still holes.');
+  expect(close(run)).toBe(
+    asText(
+      'pear is decided in instance 3, but ',
+      says.stillHoles({ slots: 'instances 1 and 2' }),
+      '.',
+    ),
+  );
 });
 
 test('holes that are filled one after the other are told together, and each round names its no-op', () => {
@@ -315,7 +403,13 @@ test('holes that are filled one after the other are told together, and each roun
     run.goByPhase();
   }
   expect(close(run)).toBe(
-    'No-ops filled the holes in instances 1 and 2, so pear could be applied.',
+    asText(
+      'No-ops ',
+      says.holesFilled({ slots: 'instances 1 and 2' }),
+      ', ',
+      says.couldBeApplied({ value: 'pear' }),
+      '.',
+    ),
   );
   const [prepare] = run.model('messages').phases;
   expect(prepare.heading.map(({ text }) => text)).toEqual(['prepare', '1.S1', 'wants', 'no-op']);
@@ -352,7 +446,13 @@ test('a Get that had to try one decided instance ends on that', { tags: ['slow']
   const call = { op: 'get', key: 'a', value: '', servers: [3] };
   run.act({ type: 'call', node: 101, request: { type: 'call', call } });
   expect(close(run)).toBe(
-    'S3 caught up on instances 0 and 1 before it answered C1. C1’s Get returned y.',
+    asText(
+      'S3 ',
+      says.caughtUp({ slots: 'instances 0 and 1' }),
+      ' before it answered C1. ',
+      says.getReturned({ client: 'C1', result: 'y' }),
+      '.',
+    ),
   );
 });
 
@@ -366,13 +466,17 @@ test('a value that a no-op has replaced gives way to what the new leader did', (
   run.act({ type: 'drop', wire: waitForMessages(run, 'p2a').at(-1).id });
   run.act({ type: 'crash', node: 2 });
   expect(close(run)).toBe(
-    'The new leader S3 adopted B in slot 2 from S1’s promise, and a no-op filled the hole in slot 1.',
+    asText(
+      'The new leader S3 adopted B in slot 2 from S1’s promise, and a ',
+      says.noOpFilledHole({ place: 'slot 1' }),
+      '.',
+    ),
   );
 });
 
 test('a value that survives beside a no-op is said to be adopted', { tags: ['slow'] }, () => {
   expect(close(makeTwoHoles())).toContain(
-    'S5 adopted X in instance 0 from S2’s promise, and a no-op filled the hole',
+    asText('S5 adopted X in instance 0 from S2’s promise, and a ', says.noOpFilledHole()),
   );
 });
 
@@ -430,11 +534,15 @@ test('the claims notice a false clause beside a true one', () => {
   run.call();
   run.goByPhase();
   const check = (caption) => findFalseSentences(caption, observeRun(run));
-  const truth = 'The votes of S1 and S2 were still a majority, so a=x was chosen.';
+  const truth = asText(
+    'The votes of ',
+    says.stillMajority({ servers: 'S1 and S2' }),
+    ', so a=x was chosen.',
+  );
   expect(check(truth)).toEqual([]);
   expect(check(truth.replace('S2', 'S3'))).toHaveLength(1);
-  expect(check(`${truth} C1 is still waiting.`)).toEqual([
-    '“C1 is still waiting” is false in this run.',
+  expect(check(asText(`${truth} `, says.stillWaiting({ client: 'C1' }), '.'))).toEqual([
+    asText('“', says.stillWaiting({ client: 'C1' }), '” is false in this run.'),
   ]);
   expect(check(`${truth} Nobody minds.`)).toEqual([
     'No claim matches “Nobody minds”. Add or reword one in src/testing/claims/outcome.testkit.ts.',
@@ -458,14 +566,16 @@ test('an outcome about one client’s retry also tells the other client’s late
   run.act({ type: 'drop', wire: waitForMessages(run, 'reply')[0].id });
   run.goByPhase(2);
   run.call(1, 'append', 'y');
-  expect(close(run)).toMatch(/^C1 retried.*\. S2 answered C2’s request a\+=y\.$/);
+  expect(close(run)).toMatch(
+    wholeCaption(inOrder(says.retried({ client: 'C1' }), '. S2 answered C2’s request a+=y')),
+  );
 });
 
 test('a dropped heartbeat has its own reason', () => {
   const run = openRun({ protocol: 'multi' });
   run.call();
   run.act({ type: 'drop', wire: waitForMessages(run, 'heartbeat')[0].id });
-  expect(close(run)).toBe('The lost heartbeat does no harm as long as the next one arrives.');
+  expect(close(run)).toBe(asText(says.heartbeatLost(), '.'));
 });
 
 test('a lost majority outranks whatever came before it', () => {
@@ -476,7 +586,7 @@ test('a lost majority outranks whatever came before it', () => {
   run.goByPhase();
   run.act({ type: 'crash', node: 2 });
   run.rest();
-  expect(close(run)).toBe('No majority: only 1 of 3 servers is up, and 2 are needed.');
+  expect(close(run)).toBe(asText(says.noMajority({ up: 1, total: 3, verb: 'is', needed: 2 }), '.'));
 });
 
 test('a catch-up is credited to the server whose promise had the value', { tags: ['slow'] }, () => {
@@ -490,7 +600,11 @@ test('a catch-up is credited to the server whose promise had the value', { tags:
   const call = { op: 'get', key: 'a', value: '', servers: [5] };
   run.act({ type: 'call', node: 101, request: { type: 'call', call } });
   expect(close(run)).toContain(
-    'S5 caught up on instance 0 in a round of its own, from S3’s promise',
+    asText(
+      'S5 ',
+      says.caughtUp({ slots: 'instance 0' }),
+      ' in a round of its own, from S3’s promise',
+    ),
   );
   const names = run.model('instances').columns.columns.map(({ name }) => name);
   expect(names).toContain('S5 catches up on instance 0 from S3');
@@ -501,7 +615,9 @@ test('a no-op that is decided before the next instance fills no hole', () => {
   for (const [seq, value] of ['no-op', 'X'].entries())
     run.act({ type: 'call', node: 1, request: { type: 'start', seq, value } });
   run.rest();
-  expect(run.caption()).toBe('Instances 0 and 1 hold a no-op and X, in that order.');
+  expect(run.caption()).toBe(
+    asText(says.inThatOrder({ slots: 'Instances 0 and 1', values: 'a no-op and X' }), '.'),
+  );
   expect(findFalseSentences(run.caption(), observeRun(run))).toEqual([]);
 });
 
@@ -511,7 +627,7 @@ test('a server whose return completes the majority is not said to catch up', () 
   run.call();
   run.goByPhase();
   run.act({ type: 'restart', node: 1 });
-  expect(close(run)).toBe('Once a majority was back, ballot 1.S2 got a=x chosen.');
+  expect(close(run)).toBe(asText(says.majorityBack(), ', ballot 1.S2 got a=x chosen.'));
 });
 
 test('a server that decided by a round of its own is not said to have been told', {
@@ -524,7 +640,10 @@ test('a server that decided by a round of its own is not said to have been told'
   run.goByPhase();
   run.act({ type: 'heal' });
   expect(close(run)).toBe(
-    'S3 has caught up on instance 0: it ran a round of its own, and adopted a=x from S1’s promise.',
+    asText(
+      says.caughtUp({ server: 'S3', slots: 'instance 0' }),
+      ': it ran a round of its own, and adopted a=x from S1’s promise.',
+    ),
   );
 });
 
@@ -541,8 +660,18 @@ test('the election of a cut-off server follows the answer, and is part of the ou
       .slice(-2)
       .map(({ caption }) => caption),
   ).toEqual([
-    'C1 gets a reply from S2: a=x succeeded.',
-    'A majority had already accepted a=x in one ballot, so it stays chosen. S3 has started an election, but cannot reach a majority.',
+    asText(
+      says.replyReceived({ client: 'C1', server: 'S2' }),
+      ': ',
+      says.answered({ value: 'a=x' }),
+      '.',
+    ),
+    asText(
+      says.staysChosen({ value: 'a=x' }),
+      '. S3 has started an election, ',
+      says.majorityUnreachable(),
+      '.',
+    ),
   ]);
 });
 
@@ -553,7 +682,7 @@ test('a Get that returned before a takeover is not told after it', { tags: ['slo
   run.call(1);
   run.goByPhase(1);
   run.act({ type: 'crash', node: 2 });
-  expect(close(run)).toMatch(/^S3 took over as leader, [^.]*a=x[^.]*\.$/);
+  expect(close(run)).toMatch(wholeCaption(says.tookOver({ server: 'S3' }), /, [^.]*a=x[^.]*/));
 });
 
 test('a second crash does not retell the takeover that the first has caused', {
@@ -561,13 +690,13 @@ test('a second crash does not retell the takeover that the first has caused', {
 }, () => {
   const run = openRun({ protocol: 'multi', peers: 5 });
   run.act({ type: 'crash', node: getLeaders(getWorld(run))[0] });
-  expect(close(run)).toContain('took over');
+  expect(close(run)).toMatch(says.tookOver());
   const follower = getWorld(run).nodes.find(
     ({ address, status }) => status === 'up' && !getLeaders(getWorld(run)).includes(address),
   );
   run.act({ type: 'crash', node: follower.address });
   run.rest();
-  expect(close(run)).toMatch(/^S\d, S\d and S\d can still reach a majority\.$/);
+  expect(close(run)).toMatch(wholeCaption(/S\d, S\d and S\d /, says.majorityReachable()));
 });
 
 test('an operation that every store has applied twice is named, and no store is said to diverge', {
@@ -589,7 +718,9 @@ test('a reconfiguration is told in words, and so is the phase 1 of its first slo
   const run = openRun({ protocol: 'pmmc', peers: 5 });
   const value = encodeReconfiguration({ acceptors: [1, 2, 4], leaders: [1, 2, 3, 4, 5] });
   run.act({ type: 'call', node: 1, request: { type: 'propose', value } });
-  expect(run.goByPhase()[0].caption).toContain('proposes “use S1,S2,S4 led by S1–S5” in slot 1');
+  expect(run.goByPhase()[0].caption).toMatch(
+    says.proposes({ value: '“use S1,S2,S4 led by S1–S5”', place: 'slot 1' }),
+  );
   expect(close(run)).toBe(
     'The reconfiguration is decided in slot 1, so from slot 6 on, S1, S2 and S4 are the acceptors.',
   );
@@ -600,7 +731,7 @@ test('a reconfiguration is told in words, and so is the phase 1 of its first slo
       .map(({ caption }) => caption)
       .join(' ');
   });
-  expect(stories.map((story) => story.includes('without another phase 1'))).toEqual([
+  expect(stories.map((story) => story.includes(asText(says.withoutPhase1())))).toEqual([
     true,
     true,
     true,
@@ -627,7 +758,9 @@ test('a retry is not told again while another client waits through a further act
   run.call(1, 'put', 'y');
   run.call(0, 'put', 'x');
   run.act({ type: 'drop', wire: waitForMessages(run, 'reply')[0].id });
-  expect(close(run)).toMatch(/^C1 retried.* C2 is still waiting\.$/);
+  expect(close(run)).toMatch(
+    wholeCaption(says.retried({ client: 'C1' }), /.* /, says.stillWaiting({ client: 'C2' })),
+  );
   run.act({ type: 'crash', node: 1 });
   run.rest();
   expect(close(run)).not.toContain('C1');
@@ -642,9 +775,11 @@ test('elections that cannot end are said not to, also after a request', { tags: 
   const endless = 'S1 and S2 cannot hear each other, so they keep taking the lead in turn.';
   const run = openRun({ protocol: 'multi' });
   cutBothWays(run, 1, 2);
-  expect(close(run)).toBe(`S2 took over as leader. ${endless}`);
+  expect(close(run)).toBe(asText(says.tookOver({ server: 'S2' }), `. ${endless}`));
   run.call();
-  expect(close(run)).toBe(`S2 took over as leader, and got a=x chosen. ${endless}`);
+  expect(close(run)).toBe(
+    asText(says.tookOver({ server: 'S2' }), `, and got a=x chosen. ${endless}`),
+  );
 });
 
 test('a cut link between two followers starts no elections', { tags: ['slow'] }, () => {
@@ -659,7 +794,7 @@ test('a second change of leader is told as one', { tags: ['slow'] }, () => {
   run.goByPhase();
   run.call();
   expect(close(run)).toBe(
-    'S1 took over as leader, and got a=x chosen. Since then, S3 has taken over.',
+    asText(says.tookOver({ server: 'S1' }), ', and got a=x chosen. Since then, S3 has taken over.'),
   );
 });
 

@@ -1,5 +1,6 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { inOrder, says, startsWith } from '#testing/captions.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import { OUTAGES, PROTOCOLS } from '#testing/engine/faultyRuns.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
@@ -44,7 +45,7 @@ describe.each(PROTOCOLS)('in %s', (protocol) => {
           expect(findFalseSentences(caption, observeRun(run)), caption).toEqual([]);
           // With a leader, a server may get around a cut link or deafness, and miss nothing.
           if (listMissingSlots(snapshot, server).length > 1)
-            expect(caption).toMatch(new RegExp(`^S${server} .*caught up`));
+            expect(caption).toMatch(startsWith(inOrder(`S${server} `, says.caughtUp())));
         }
         run.rest();
         expectOutcome();
@@ -86,9 +87,9 @@ test('a duel with lost messages ends on its values, and an adoption is told as o
     const isChosenInPearsBallot = observed.slots[0].chosen.some(
       ({ ballot, value }) => ballot.server === 3 && value === 'apple',
     );
-    if (isChosenInPearsBallot) expect(caption, about).toContain('had to adopt apple');
+    if (isChosenInPearsBallot) expect(caption, about).toMatch(says.hadToAdopt({ value: 'apple' }));
     return caption;
   });
-  expect(captions.join()).toContain('had to adopt apple');
+  expect(captions.join()).toMatch(says.hadToAdopt({ value: 'apple' }));
   expect(captions.join()).toContain('learned from S1 that apple was chosen');
 });

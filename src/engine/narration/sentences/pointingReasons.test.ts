@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { asText, says } from '#testing/captions.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { explainMessage } from './pointingReasons.ts';
 
@@ -42,6 +43,6 @@ test('a promise in a later instance names that instance', () => {
   }
   expect(explainAll(run)).toContainEqual([
     'prepare',
-    'Instance 1: S2 promises 1.S1: it had promised nothing before.',
+    asText('Instance 1: S2 promises 1.S1: ', says.firstPromise(), '.'),
   ]);
 });

@@ -1,5 +1,6 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
+import { asText, says } from '#testing/captions.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 
@@ -13,7 +14,7 @@ test('each of several lost heartbeats is told without a count', () => {
     while (!findHeartbeat()) run.step();
     run.act({ type: 'drop', wire: findHeartbeat().id });
     run.session.playback.finish();
-    expect(run.caption()).toBe('The lost heartbeat does no harm as long as the next one arrives.');
+    expect(run.caption()).toBe(asText(says.heartbeatLost(), '.'));
   }
 });
 

@@ -1,6 +1,7 @@
 import { cross } from 'd3-array';
 import { expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { anyOf, asText, says, startsWith } from '#testing/captions.testkit';
 import { findEvidenceProblems } from '#testing/claims/evidence.testkit';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
 import { observeRun } from '#testing/claims/outcome.testkit';
@@ -24,8 +25,16 @@ test('the stop that ends a phase says that a copied reply counts once', () => {
   run.call();
   const captions = run.goByPhase().map(({ caption }) => caption);
   expect(captions.filter((caption) => caption.includes('counts once'))).toEqual([
-    'A majority promised, so S1 sends accept for a=x, and S2’s copied promise counts once.',
-    'S1 learns that a=x is chosen, and S2’s copied vote counts once.',
+    asText(
+      says.majorityPromised(),
+      ', so ',
+      says.acceptSent({ server: 'S1', value: 'a=x' }),
+      ', and S2’s copied promise counts once.',
+    ),
+    asText(
+      says.learnsChosen({ server: 'S1', value: 'a=x' }),
+      ', and S2’s copied vote counts once.',
+    ),
   ]);
 });
 
@@ -37,7 +46,7 @@ test.each([
   const run = openNetwork({}, duplicate);
   run.call();
   run.goByPhase(presses);
-  expect(run.caption()).toMatch(/^A majority promised/);
+  expect(run.caption()).toMatch(startsWith(says.majorityPromised()));
   expect(findFalseClauses(run, `${claim}.`)).toEqual([describeFalseClaim(claim)]);
 });
 
@@ -51,7 +60,10 @@ test.each(sampleCases(cross(PROTOCOL_NAMES, [3, 5])))(
       run.call(0, op);
       visitStops(run, () => {
         const caption = resolveCaption(run.state());
-        const endsPhase = /sends accept|learns that/.test(caption.text);
+        const endsPhase = anyOf(
+          says.acceptSent({ value: /.+/ }),
+          says.learnsChosen({ value: /.+/ }),
+        ).test(caption.text);
         expect(caption.text.endsWith('counts once.'), caption.text).toBe(endsPhase);
         if (!endsPhase) return;
         phaseCount++;

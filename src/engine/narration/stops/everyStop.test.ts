@@ -1,6 +1,7 @@
 import { mean, range, sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { anyOf, says, startsWith } from '#testing/captions.testkit';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
@@ -93,7 +94,7 @@ function disturb(run, faults, pick, value, slowsServers) {
 }
 
 /** A calm request ends on its answer's own sentence, which the tests of the rules check. */
-const isPlainAnswer = (caption) => /^C\d gets a reply/.test(caption);
+const isPlainAnswer = (caption) => startsWith(says.replyReceived({ client: /C\d/ })).test(caption);
 
 /** Checks the caption at the cursor, and returns whether it is an outcome. */
 function checkTruth(run, about) {
@@ -130,7 +131,15 @@ function checkNews(protocol, seed, slowsServers = false) {
       expect.soft(caption, about).not.toBe(previous);
       const isOutcome = checkTruth(run, about);
       // An outcome is told once, and a wait that it names is not cut short by a timeout.
-      if (hasToldOutcome) expect.soft(caption, about).toMatch(/^[S\d, and]+ garbage-collects? up/);
+      if (hasToldOutcome)
+        expect
+          .soft(caption, about)
+          .toMatch(
+            startsWith(
+              /[S\d, and]+ /,
+              anyOf(says.garbageCollects({ place: /.+/ }), says.severalCollect({ place: /.+/ })),
+            ),
+          );
       hasToldOutcome ||= isOutcome;
       previous = caption;
       stopCount++;
@@ -165,7 +174,7 @@ function checkFirstLog(protocol, seed) {
   const scenario = createRandomLogScenario(protocol, seed);
   run.session.open({ ...scenario, cluster: { ...scenario.cluster, clerks: 2 } }, null);
   const faults = createFaults(() => run.state().snapshot.world, run.act, pick);
-  expect(run.caption()).toMatch(/^Suppose the servers hold this\./);
+  expect(run.caption()).toMatch(startsWith(says.logIntroduced(), '.'));
   let stopCount = 0;
   for (const action of range(4)) {
     let previous = run.caption();

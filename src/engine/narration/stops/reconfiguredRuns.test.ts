@@ -2,6 +2,7 @@ import { range, sum } from 'd3-array';
 import { expect, test } from 'vitest';
 import { formatBallot } from '#protocols/shared/ballot';
 import { encodeReconfiguration } from '#protocols/shared/reconfiguration';
+import { anyOf, joined, says, startsWith } from '#testing/captions.testkit';
 import { getMembers } from '#testing/claims/members.testkit';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
@@ -23,9 +24,11 @@ function checkStop(run, place) {
   const about = `${place}: ${caption}`;
   const { captionTopic } = run.state();
   if (findOutcome(run.state())) {
-    if (!/^C\d gets a reply/.test(caption))
+    if (!startsWith(says.replyReceived({ client: /C\d/ })).test(caption))
       expect.soft(findFalseSentences(caption, observed), about).toEqual([]);
-    const leader = /S(\d) (?:leads now|took over as leader\.)/.exec(caption)?.[1];
+    const leader = joined(/S(\d) /, anyOf('leads now', joined(says.tookOver(), '.'))).exec(
+      caption,
+    )?.[1];
     const mayLead = [...getMembers(observed).leaders, ...getMembers(observed, 99).leaders];
     if (leader) expect.soft(mayLead, about).toContain(Number(leader));
   } else if (typeof captionTopic === 'object') {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { getReplicaViews } from '#engine/snapshot/keyValue';
+import { says } from '#testing/captions.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { getLogProgress } from '../../snapshot/logMarkers.ts';
@@ -44,7 +45,7 @@ test.each(
     const replicas = getReplicaViews(state().snapshot);
     expect(replicas.at(-1).applied).toBe(replicas[0].applied);
     expect(replicas.at(-1).entries).toEqual(replicas[0].entries);
-    expect(caption()).toContain('caught up');
+    expect(caption()).toMatch(says.caughtUp());
   },
   120_000,
 );

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { renderPhrase } from '#protocols/shared/phrase';
+import { asText, says } from '#testing/captions.testkit';
 import { runExploration } from '#testing/engine/scenario/requests.testkit';
 import { askIsItSafe, getSandboxCluster } from '#testing/engine/scenario/safetyQuestion.testkit';
 import { IS_FULL_DEPTH, sampleCases } from '#testing/lib/scale.testkit';
@@ -95,6 +96,7 @@ test.each([
   [
     'basic',
     'count-replies',
+    // These words belong to the answer in Explore.
     'S1 decided A, but B was chosen in instance 0, because of the bug “Duplicate replies are counted twice” at S1.',
   ],
   [
@@ -120,6 +122,7 @@ test.each([
   [
     'multi',
     'late-rejections',
+    // These words belong to the answer in Explore.
     'S1 decided A, but B was chosen in slot 1, because of the bug “Late rejections count” at S1.',
   ],
   [
@@ -277,7 +280,7 @@ test.each([
     protocol: 'basic',
     broken: ['invented-value', 'small-quorum'],
     cause: 'the bug “The proposer invents a value” at S1.',
-    deed: 'S1 sends accept for nil.',
+    deed: asText(says.acceptSent({ server: 'S1', value: 'nil' }), '.'),
   },
   {
     protocol: 'pmmc',

@@ -1,6 +1,7 @@
 import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { formatBallot } from '#protocols/shared/ballot';
+import { asText, joined, says, startsWith, wholeCaption } from '#testing/captions.testkit';
 import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { buildScaledTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
@@ -46,8 +47,10 @@ function expectEndByBackoff(run) {
   run.playOut();
   const caption = run.caption();
   const { snapshot, eventIndex } = run.state();
-  const pattern =
-    /^Backoff ended the duel\. During S(\d)’s wait of (\d+)\sms, S(\d) got \S+ chosen in ballot (\S+)\.$/;
+  const pattern = wholeCaption(
+    says.duelEnded({ cause: 'Backoff' }),
+    /\. During S(\d)’s wait of (\d+)\sms, S(\d) got \S+ chosen in ballot (\S+)/,
+  );
   expect(caption).toMatch(pattern);
   const [, waiter, ms, winner, ballot] = pattern.exec(caption);
   const [choice] = getFacts(snapshot).chosen;
@@ -77,7 +80,7 @@ test.each(sampleCases(cross(range(3, 10), ['Play', 'Go to end'])))(
     expect(new Set(prepares.map((one) => `${one.from} ${one.sentAt}`)).size).toBe(4);
     const up = snapshot.world.nodes.filter(({ status }) => status === 'up');
     expect(up).toHaveLength(Math.floor(peers / 2) + 1);
-    expect(run.caption()).toContain('A majority holds b=y, but from different ballots');
+    expect(run.caption()).toContain(asText('A majority holds b=y, ', says.differentBallots()));
     const votes = up.map(({ address }) => getServerView(snapshot, address, 0).accepted);
     expect(votes.every(({ value }) => value === votes[0].value)).toBe(true);
     expect(new Set(votes.map(({ ballot }) => formatBallot(ballot))).size).toBeGreaterThan(1);
@@ -110,7 +113,7 @@ test.each([
   const run = openDuel(3);
   run.act({ type: 'timeouts', timerMs });
   run.goByPhase();
-  expect(run.caption()).toContain(`${cure} ended the duel.`);
+  expect(run.caption()).toMatch(joined(says.duelEnded({ cause: cure }), '.'));
 });
 
 test.each([3, 5])(
@@ -167,7 +170,9 @@ test('in Ballots, the closing caption quotes no wait, since none is drawn', {
   run.session.choosePicture('ballots');
   applyRemedy(run.session.actions, getHoldUp(run.state()).remedy);
   run.playOut();
-  expect(run.caption()).toMatch(/^Backoff ended the duel\. Before S\d tried again, S\d got/);
+  expect(run.caption()).toMatch(
+    startsWith(says.duelEnded({ cause: 'Backoff' }), /\. Before S\d tried again, S\d got/),
+  );
 });
 
 test('each ballot has a band, which names the ballot that preempted it', () => {

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { describeMessage } from '#protocols/registry/presenters';
 import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
 import { getFirstRetainedVote, getNodeKvState } from '#protocols/registry/serverQueries';
+import { anyOf, says } from '#testing/captions.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { buildLogModel } from '../../../web/diagrams/log/model/buildLogModel.ts';
@@ -292,7 +293,9 @@ describe.each(PROTOCOL_NAMES)('%s', (protocol) => {
       expect(captions.length / FRAMES_PER_SECOND).toBeLessThan(maxSeconds);
       if (!answersClients) return;
       put();
-      expect(playOn().at(-1)).toMatch(/k=v (was chosen|chosen|once|succeeded)/);
+      expect(playOn().at(-1)).toMatch(
+        anyOf(/k=v (was chosen|chosen|once)/, says.answered({ value: 'k=v' })),
+      );
       expect(state().snapshot.facts.calls.at(-1).returnedAt).not.toBeNull();
       expect(state().snapshot.violations).toEqual([]);
     });

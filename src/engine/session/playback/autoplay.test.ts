@@ -2,7 +2,7 @@ import { sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { isRoutineMessage } from '#protocols/registry/presenters';
 import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { anyOf, inOrder, says, startsWith, wholeCaption } from '#testing/captions.testkit';
+import { anyOf, asText, inOrder, says, startsWith, wholeCaption } from '#testing/captions.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { getSlotFacts } from '../../safety/recordFacts.ts';
 import { getFollowedProposer } from '../../snapshot/followedProposer.ts';
@@ -43,10 +43,10 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     expect(captions.map(({ text }) => text)).toEqual(
       [
         says.requestSent(),
-        /proposes a=x/,
+        says.proposes({ value: 'a=x' }),
         ...phase1,
         says.nowChosen(),
-        /learns that a=x is chosen/,
+        says.learnsChosen({ value: 'a=x' }),
         ...reply,
         ANSWER,
       ].map((pattern) => expect.stringMatching(pattern)),
@@ -195,7 +195,11 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
 
 test('a caption needs half a second and a second for every four words, unless only its names differ from an earlier one', () => {
   expect(getReadingMs('A majority has accepted, so a=x is chosen.')).toBe(2500);
-  const captions = ['S1 proposes a=x.', 'S3 proposes no-op.', 'S1 rejects a=x.'];
+  const captions = [
+    asText(says.proposes({ server: 'S1', value: 'a=x' }), '.'),
+    'S3 proposes no-op.',
+    'S1 rejects a=x.',
+  ];
   expect(captions.map(createReader())).toEqual([1250, 0, 1250]);
 });
 
@@ -312,7 +316,9 @@ describe('the garbage collection that Multi-Paxos rests before', () => {
       playOut()
         .map(({ text }) => text)
         .join(),
-    ).not.toMatch(/garbage-collects? up to slot 2/);
+    ).not.toMatch(
+      anyOf(says.garbageCollects({ place: 'slot 2' }), says.severalCollect({ place: 'slot 2' })),
+    );
     expect(session.playback.playOn()).toBe(true);
     expect(playOut().at(-1).text).toContain('garbage-collect');
     expect(getCellStates(state(), 2)).toEqual(CLEARED);

@@ -139,7 +139,7 @@ describe.each(PROTOCOL_NAMES)('a recovery under Keep sending in %s', (protocol) 
     act({ type: 'crash', node: 2 });
     for (let press = 0; playback.nextPhase(); press++) expect(press).toBeLessThan(5);
     const outcome = caption();
-    expect(outcome).toContain('C1 is still waiting');
+    expect(outcome).toMatch(says.stillWaiting({ client: 'C1' }));
     act({ type: 'restart', node: 2 });
     playback.previousPhase();
     expect(caption()).toBe(outcome);

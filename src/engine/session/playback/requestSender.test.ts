@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { inOrder, says, startsWith, wholeCaption } from '#testing/captions.testkit';
+import { asText, inOrder, says, startsWith, wholeCaption } from '#testing/captions.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { FRAMES_PER_SECOND, openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
@@ -174,7 +174,11 @@ test('a crash is told once, and the restart has its catch-up and then what that 
   expect(listCaptions(3)).toEqual([
     expect.stringMatching(wholeCaption(says.crashed({ server: 'S3' }))),
     expect.stringMatching(says.stillMajority({ servers: 'S1 and S2' })),
-    'S3 is down. A majority can still decide, but S3 is holding up garbage collection.',
+    asText(
+      'S3 is down. A majority can still decide, but ',
+      says.holdsUpCollection({ server: 'S3' }),
+      '.',
+    ),
   ]);
   const min = getHighestMin(state().snapshot);
   playRequests(3);
@@ -209,10 +213,13 @@ test('a proposer’s crash is told before the next request, and again after a re
       wholeCaption(says.requestResent({ client: 'C1', value: 'a=1', server: 'S2' })),
     ),
     expect.stringMatching(
-      wholeCaption(says.hole({ place: 'Instance 0' }), ', because instance 1 was decided first'),
+      wholeCaption(
+        says.hole({ place: 'Instance 0' }),
+        asText(', ', says.decidedFirst({ place: 'instance 1' })),
+      ),
     ),
     'S2 proposes a no-op for the hole in instance 0.',
-    'In instance 0, the highest-ballot vote reported is a=1, so S2 must propose it.',
+    asText(says.voteReported({ place: 'instance 0', value: 'a=1' }), ', so S2 must propose it.'),
     expect.stringMatching(says.appliedOnce()),
     expect.stringMatching(/^S1 is down/),
   ]);

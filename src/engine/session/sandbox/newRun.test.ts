@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { keyedHash, randomIntBetween } from '#lib/random';
 import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { says } from '#testing/captions.testkit';
+import { asText, says } from '#testing/captions.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
@@ -39,7 +39,13 @@ describe.each(['multi', 'pmmc'] as const)('a new run under %s', (protocol) => {
       const { snapshot, eventIndex: elected } = state();
       expect(state()).toMatchObject({ playing: false, undoable: 0, scenario: { script: [] } });
       expect(getActiveLeaders(snapshot)).toHaveLength(1);
-      expect(caption()).toContain(`S${getActiveLeaders(snapshot)} has been elected leader. Press`);
+      expect(caption()).toContain(
+        asText(
+          says.firstLeader({ server: `S${getActiveLeaders(snapshot)}` }),
+          '. ',
+          says.requestInvited(),
+        ),
+      );
       put();
       playOut();
       const later = state().trace.notables.filter(({ eventIndex }) => eventIndex > elected);

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { asText, says } from '#testing/captions.testkit';
 import { playToEnd } from '#testing/engine/branch.testkit';
 import type { Branch } from '../../history/branch.ts';
 import { findAdjacentMatch } from '../playback/core/eventSearchController.ts';
@@ -114,13 +115,14 @@ describe('the filters of a query', () => {
 
 describe('the words of a query', () => {
   const branch = playToEnd([...LED, { restart: 'S3' }]);
+  const chosen = asText(says.nowChosen());
 
   test.each([
     ['restart', [10]],
     ['restarted S3', [10]],
     ['"timed out"', [2]],
-    ['“now chosen”', [6]],
-    ['"chosen now"', []],
+    [`“${chosen}”`, [6]],
+    [`"${chosen.split(' ').toReversed().join(' ')}"`, []],
   ])('may be those of the picture, or a phrase: %s', (text, depths) => {
     expect(found(branch, text)).toEqual(depths);
   });

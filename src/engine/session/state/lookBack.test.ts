@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { asText, says } from '#testing/captions.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { buildCaptionedColumns } from '../../../web/diagrams/timeline/model/columns/captionedColumns.ts';
 import { formatRound, PICTURE_NAMES, parseRound } from '../../narration/facts/focus/pictures.ts';
@@ -24,7 +25,9 @@ test('a click on a column makes its instance the current one, and leaves the run
   const { run, round } = openSecondRound();
   expect(run.state().eventIndex).toBe(run.state().length);
   expect(run.state().getCurrentSlot()).toBe(1);
-  expect(run.caption()).toBe('a=y was chosen in instance 1, in ballot 1.S1.');
+  expect(run.caption()).toBe(
+    asText(says.wasChosen({ value: 'a=y', place: 'instance 1', ballot: '1.S1' }), '.'),
+  );
   expect(getDrawing(run.state())).toEqual({ picture: 'instances', round, axis: null });
   run.session.choosePicture('ballots');
   expect([getDrawing(run.state()), run.state().getCurrentSlot()]).toEqual([

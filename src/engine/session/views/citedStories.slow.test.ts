@@ -1,5 +1,6 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
+import { asText, says, startsWith } from '#testing/captions.testkit';
 import { PROTOCOLS } from '#testing/engine/faultyRuns.testkit';
 import { listBandNames, openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { openBusySandbox } from '#testing/engine/session/busySandbox.testkit';
@@ -72,7 +73,7 @@ test('a lost majority is told once, with its size', () => {
   run.act({ type: 'partition', groups: [range(1, 4), range(4, 7)] });
   put(run, 'x');
   expect(getHoldUp(run.state()).text).toBe('Each side has 3 of 6 servers, and a majority is 4.');
-  expect(getCaptionBelowHoldUp(run.state())).toBe('C1 is still waiting.');
+  expect(getCaptionBelowHoldUp(run.state())).toBe(asText(says.stillWaiting({ client: 'C1' }), '.'));
 });
 
 test('the repair of a lost majority stays in bands', () => {
@@ -81,7 +82,7 @@ test('the repair of a lost majority stays in bands', () => {
   put(run, 'x');
   run.act(restart(2));
   visitStops(run, () => expect(run.offer()).toBeNull());
-  expect(run.caption()).toMatch(/^Once a majority was back/);
+  expect(run.caption()).toMatch(startsWith(says.majorityBack()));
 });
 
 test('forgetting is told by the request that brings it about, in the story of the catch-up', () => {
@@ -91,10 +92,11 @@ test('forgetting is told by the request that brings it about, in the story of th
   playAfter(run, restart(3));
   expect(run.caption()).not.toContain('forg');
   put(run, 'z');
-  expect(run.caption()).toContain('all servers have forgotten instances 0 to 7');
+  expect(run.caption()).toMatch(says.forgottenByAll({ slots: 'instances 0 to 7' }));
   // On a laptop the log needs the width for what is forgotten.
   const wide = { width: 1640, height: 600, em: 14 };
   expect(listBandNames(layOutCaptioned(run, wide))).toContain(
+    // These words belong to the name of a band.
     'S3 catches up: caught up on instances 0–7',
   );
 });
@@ -184,6 +186,7 @@ test.each([3, 5, 9])(
     put(run, 'x');
     playAfter(run, { type: 'crash', node: 3, storage: 'kept' });
     for (let i = 0; i < count; i++) put(run, String(i));
+    // These words belong to a note on the timeline.
     expect(readLabels(run)).not.toContain('Min moves');
     playAfter(run, { type: 'restart', node: 3 });
     const afterCatchUp = readLabels(run);
@@ -191,6 +194,7 @@ test.each([3, 5, 9])(
     put(run, 'y');
     // A server that runs rounds of its own to catch up tells its Done in them.
     expect(afterCatchUp + readLabels(run)).toMatch(
+      // These words belong to a note on the timeline.
       new RegExp(`Min moves to (${count}|${count + 1})`),
     );
   },

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { compareBallots } from '#protocols/shared/ballot';
 import { renderPhrase } from '#protocols/shared/phrase';
+import { asText, endsWith, says } from '#testing/captions.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { ballot } from '#testing/protocols/shared/ballot.testkit';
 import {
@@ -46,7 +47,11 @@ test('a ballot that no majority can accept is given no chance', () => {
   const { click, snapshot } = openNetwork();
   click(1, ...promise('1.S1', 'S2'), 3, 'prepare 1.S3, S3 to S2');
   expect(click(...rejection('1.S1', 'S2'))).toBe(
-    'S1 hears that S2 rejected 1.S1, having promised 1.S3. S1 has too few rejections to give up yet.',
+    asText(
+      'S1 hears that S2 rejected 1.S1, having promised 1.S3. ',
+      says.tooFewRejections({ server: 'S1' }),
+      '.',
+    ),
   );
   const { world } = snapshot();
   const isOutbid = (server) =>
@@ -54,14 +59,20 @@ test('a ballot that no majority can accept is given no chance', () => {
   expect([1, 2, 3].filter(isOutbid)).toEqual([2, 3]);
   expect(world.wires.filter(({ message }) => message.kind === 'reject')).toEqual([]);
   expect(click(...rejection('1.S1', 'S3'))).toBe(
-    'S1 abandons 1.S1: 2 of 3 servers rejected that ballot, which leaves too few for a majority. S1 will retry when you press its button.',
+    asText(
+      'S1 abandons 1.S1: 2 of 3 servers ',
+      says.tooManyRejections(),
+      '. ',
+      says.retriesOnPress({ server: 'S1' }),
+      '.',
+    ),
   );
 });
 
 test('a healed network is not said to reach a server that is down', () => {
   const { click, snapshot } = openNetwork();
   click({ type: 'crash', node: 2 }, { type: 'partition', groups: [[1], [2, 3]] });
-  expect(click({ type: 'heal' })).toBe('The network is healed: no link is cut.');
+  expect(click({ type: 'heal' })).toBe(asText(says.networkHealed(), '.'));
   expect(snapshot().world.cuts).toEqual([]);
   expect(snapshot().world.nodes.map(({ status }) => status)).toEqual(['up', 'crashed', 'up']);
 });
@@ -70,11 +81,15 @@ test('a proposer that has adopted a value is not said to propose its own', () =>
   const { click, snapshot, listWaiting } = openNetwork();
   click(1, ...promise('1.S1', 'S2'), 'accept 1.S1, S1 to S2', 3);
   expect(click(...promise('1.S3', 'S2'))).toBe(
-    'S3 has promises from a majority. The highest-ballot vote reported is apple at 1.S1, so S3 must propose apple, not cherry.',
+    asText(
+      'S3 has promises from a majority. ',
+      says.mustPropose({ value: 'apple', ballot: '1.S1', server: 'S3' }),
+      ', not cherry.',
+    ),
   );
   const { sent } = snapshot().world;
   expect(click({ type: 'call', node: 3, request: { type: 'start', seq: 0, value: 'pear' } })).toBe(
-    'S3 already has a proposal in progress, so it ignores the new value, pear.',
+    asText(says.newValueIgnored({ server: 'S3' }), ', pear.'),
   );
   expect(listWaiting('accept 1.S3, S3 to S1')[0].message.value).toBe('apple');
   expect(snapshot().world.sent).toBe(sent);
@@ -85,11 +100,11 @@ test('a copy is not said to arrive', () => {
   const prepare = 'prepare 1.S1, S1 to S2';
   click(1, { type: 'crash', node: 2 });
   expect(click({ type: 'duplicate', wire: listWaiting(prepare)[0].id })).toBe(
-    'The prepare 1.S1 from S1 to S2 is duplicated: the network adds a copy.',
+    asText('The prepare 1.S1 from S1 to S2 ', says.duplicated(), '.'),
   );
   expect(listWaiting(prepare)).toHaveLength(2);
   expect(click(prepare, prepare)).toBe(
-    'The prepare 1.S1 from S1 to S2 is lost, because S2 is down.',
+    asText('The prepare 1.S1 from S1 to S2 ', says.lostAtDownServer({ server: 'S2' }), '.'),
   );
   expect(getAcceptorState(snapshot(), 2).promised).toBeNull();
 });
@@ -99,7 +114,7 @@ test('a decision that no majority backs is told as its sender’s word', () => {
   click({ type: 'rules', broken: ['small-vote-quorum'] }, 1);
   click(...promise('1.S1', 'S2'), ...promise('1.S1', 'S3'), ...vote('1.S1', 'S2'));
   expect(click('decided 1.S1, S1 to S4')).toBe(
-    'S1 tells S4 that apple is chosen at 1.S1: now S4 has decided too.',
+    asText(says.decisionTold({ from: 'S1', to: 'S4', value: 'apple', ballot: '1.S1' }), '.'),
   );
   expect(getSlotFacts(snapshot().facts, 0).chosen).toEqual([]);
   expect(getAcceptorState(snapshot(), 4).decided).toBe('apple');
@@ -115,7 +130,11 @@ test('a vote in a ballot that was never promised denies no earlier promise', () 
   const { click } = openNetwork();
   click(1, ...promise('1.S1', 'S2'), 'accept 1.S1, S1 to S2', 3, ...promise('1.S3', 'S1'));
   expect(click('accept 1.S3, S3 to S2')).toBe(
-    'S2 accepts apple at 1.S3: its promise, 1.S1, is lower. This replaces its vote for apple at 1.S1.',
+    asText(
+      'S2 accepts apple at 1.S3: its promise, 1.S1, is lower. ',
+      says.voteReplaced({ value: 'apple', ballot: '1.S1' }),
+      '.',
+    ),
   );
 });
 
@@ -132,7 +151,7 @@ test('the caption and the buttons follow the reader’s vocabulary, and wait for
   const { click, caption, session, snapshot } = openNetwork();
   click(1, ...promise('1.S1', 'S2'), ...vote('1.S1', 'S2'));
   expect(click('decided 1.S1, S1 to S2')).not.toContain('All servers');
-  expect(click('decided 1.S1, S1 to S3')).toMatch(/ All servers have decided\.$/);
+  expect(click('decided 1.S1, S1 to S3')).toMatch(endsWith(' ', says.allHaveDecided()));
   expect(getNextBallot(snapshot(), 1).obstacle).toBe('has decided');
   session.updatePreferences({ words: 'dslabs' });
   expect(caption()).toBe(

@@ -1,5 +1,6 @@
 import { range, sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { asText, says, startsWith } from '#testing/captions.testkit';
 import { followLibrary } from '#testing/claims/library.testkit';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
@@ -37,39 +38,65 @@ describe('the lab’s examples', () => {
   test('instances are decided out of order', () => {
     const run = openLibrary();
     expect(run.start(1, 10, 'pear')).toBe(
-      'S1 calls Start(10, pear), which begins a round in instance 10 and returns at once.',
+      asText(
+        says.startCalled({ server: 'S1', seq: 10, value: 'pear' }),
+        ', which begins a round in instance 10 and returns at once.',
+      ),
     );
     run.finish();
     run.start(1, 5, 'plum');
     const captions = run.goByPhase().map(({ caption }) => caption);
     expect(captions.join(' ')).not.toContain('decided first');
     expect(captions.at(-1)).toBe(
-      'plum is decided in instance 5, but instances 0 to 4 and 6 to 9 are still holes.',
+      asText(
+        'plum is decided in instance 5, but ',
+        says.stillHoles({ slots: 'instances 0 to 4 and 6 to 9' }),
+        '.',
+      ),
     );
   });
 
   test('Min moves once every Done has travelled, and a Start below it is ignored', () => {
     const run = openLibrary();
     run.start(1, 0, 'pear');
-    expect(run.finish()).toBe('Every server has decided pear in instance 0.');
+    expect(run.finish()).toBe(asText(says.decidedByAll({ value: 'pear' }), ' in instance 0.'));
     expect(run.done(1, 0)).toBe(
-      'S1 calls Done(0), and forgets nothing yet. The others can learn of the call only from S1’s next messages.',
+      asText(
+        says.doneCalled({ server: 'S1', seq: 0 }),
+        ', and forgets nothing yet. The others can learn of the call only from S1’s next messages.',
+      ),
     );
     run.done(2, 0);
     run.start(2, 1, 'plum');
     expect(run.finish()).toBe(
-      'plum is decided in instance 1, but S2’s Min stays 0, because S3 has not called Done.',
+      asText(
+        'plum is decided in instance 1, but S2’s Min stays 0, because ',
+        says.doneNotCalled({ server: 'S3' }),
+        '.',
+      ),
     );
     run.done(3, 0);
     run.start(1, 2, 'fig');
     expect(run.finish()).toBe(
-      'fig is decided in instance 2, and S1 has now heard every server’s Done, so its Min is 1.',
+      asText(
+        'fig is decided in instance 2, and ',
+        says.everyDoneHeard({ server: 'S1' }),
+        ', so its Min is 1.',
+      ),
     );
     expect(run.start(1, 0, 'lime')).toBe(
-      'S1 calls Start(0, lime). The call is ignored, because instance 0 is below S1’s Min, 1.',
+      asText(
+        says.startCalled({ server: 'S1', seq: 0, value: 'lime' }),
+        '. ',
+        says.startIgnored({ seq: 0, server: 'S1', min: 1 }),
+        '.',
+      ),
     );
     expect(run.status(1, 0)).toBe(
-      'S1.Status(0) returns Forgotten: instance 0 is below S1’s Min, 1.',
+      asText(
+        says.statusReturns({ server: 'S1', seq: 0, fate: 'Forgotten' }),
+        ': instance 0 is below S1’s Min, 1.',
+      ),
     );
   });
 
@@ -81,20 +108,43 @@ describe('the lab’s examples', () => {
     run.act({ type: 'restart', node: 3 });
     run.finish();
     expect(run.status(3, 0)).toBe(
-      'S3.Status(0) returns Pending: apple is chosen, but S3 has not heard of it.',
+      asText(
+        says.statusReturns({ server: 'S3', seq: 0, fate: 'Pending' }),
+        ': apple is chosen, but S3 has not heard of it.',
+      ),
     );
-    expect(run.done(3, 0)).toBe('S3 calls Done(0), although it has not seen instance 0 decided.');
+    expect(run.done(3, 0)).toBe(
+      asText(
+        says.doneCalled({ server: 'S3', seq: 0 }),
+        ', although it has not seen instance 0 decided.',
+      ),
+    );
     run.start(3, 0, 'plum');
     run.finish();
     expect(run.status(3, 0)).toBe(
-      'S3.Status(0) returns Decided with the value apple: S3 has learned that apple is chosen.',
+      asText(
+        says.statusReturns({ server: 'S3', seq: 0, fate: 'Decided' }),
+        ' with the value apple: S3 has learned that apple is chosen.',
+      ),
     );
   });
 
   test('a lone server decides and forgets within the call', () => {
     const run = openLibrary(1);
-    expect(run.start(1, 0, 'pear')).toBe('S1 calls Start(0, pear), and decides pear at once.');
-    expect(run.done(1, 0)).toBe('S1 calls Done(0). Its Min moves to 1, so it forgets instance 0.');
+    expect(run.start(1, 0, 'pear')).toBe(
+      asText(
+        says.startCalled({ server: 'S1', seq: 0, value: 'pear' }),
+        ', and decides pear at once.',
+      ),
+    );
+    expect(run.done(1, 0)).toBe(
+      asText(
+        says.doneCalled({ server: 'S1', seq: 0 }),
+        '. Its ',
+        says.minMoves({ min: 1 }),
+        ', so it forgets instance 0.',
+      ),
+    );
   });
 });
 
@@ -105,7 +155,9 @@ describe('Status', () => {
     run.session.playback.autoplay();
     const { length, undoable } = run.state();
     const answer = run.status(2, 0);
-    expect(answer).toMatch(/^S2.Status\(0\) returns Pending/);
+    expect(answer).toMatch(
+      startsWith(says.statusReturns({ server: 'S2', seq: 0, fate: 'Pending' })),
+    );
     expect(run.state()).toMatchObject({ length, undoable, playing: false });
     run.step();
     expect(run.caption()).not.toBe(answer);
@@ -118,7 +170,9 @@ describe('Status', () => {
     run.start(1, 0, 'pear');
     run.finish();
     run.session.updatePreferences({ words: 'dslabs' });
-    expect(run.status(1, 0)).toMatch(/^S1.Status\(0\) returns Decided /);
+    expect(run.status(1, 0)).toMatch(
+      startsWith(says.statusReturns({ server: 'S1', seq: 0, fate: 'Decided' }), ' '),
+    );
   });
 });
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClusterMessage } from '#protocols/api/world';
 import type { Envelope } from '#simulator/world';
+import { asText, says } from '#testing/captions.testkit';
 import type { Snapshot } from '../../scenario/run.ts';
 import { getPresentationMessageName, narrateForPresentation } from './presentationViews.ts';
 
@@ -42,7 +43,7 @@ test.each([
   const because = { seq: 0, value: 'Bob', known: 'Ann', waitedMs: 50 };
   const tell = (rule) => narrate({ rule, node: 3, because }, snapshotOf('basic', instances));
   expect(tell('library.startDecided')).toBe(
-    `S3 does not propose Bob${where}: it already knows the decision, Ann.`,
+    asText(`S3 does not propose Bob${where}: `, says.decisionKnown({ value: 'Ann' }), '.'),
   );
   expect(tell('replica.fillHole')).toContain(`it proposes a no-op${where}, to learn`);
 });
@@ -50,6 +51,11 @@ test.each([
 test('a presentation keeps a value that reads like the label of an instance', () => {
   const because = { seq: 0, own: 'x in instance 7', ballot };
   expect(narrate({ rule: 'proposer.start', node: 1, because }, snapshotOf('basic'))).toBe(
-    'S1 starts a round for x in instance 7: it sends prepare with ballot 1.S1.',
+    asText(
+      says.roundStarted({ server: 'S1', value: 'x' }),
+      ' in instance 7: ',
+      says.prepareSent({ ballot: '1.S1' }),
+      '.',
+    ),
   );
 });

@@ -6,7 +6,7 @@ import { getLogCell } from '#engine/snapshot/logCells';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { keyedHash } from '#lib/random';
 import { getMessageCategory } from '#protocols/registry/messages';
-import { anyOf, says, startsWith } from '#testing/captions.testkit';
+import { anyOf, asText, says, startsWith } from '#testing/captions.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { buildLogModel } from '../../diagrams/log/model/buildLogModel.ts';
 import { buildFocusedTimeline } from '../../diagrams/timeline/model/focusedTimeline.ts';
@@ -218,7 +218,9 @@ test('without a majority it says so, and answers nothing until a server is resta
   run.toggleServer(3);
   const before = answered();
   play(60);
-  expect(sentence()).toBe('No majority: only 1 of 3 servers is up, and 2 are needed. Restart S2.');
+  expect(sentence()).toBe(
+    asText(says.noMajority({ up: 1, total: 3, verb: 'is', needed: 2 }), '. Restart S2.'),
+  );
   expect(answered()).toBe(before);
   run.toggleServer(3);
   play(60);
@@ -275,7 +277,7 @@ test.each([true, false])(
       expect(beforeNext.split('\n').at(-1)).toMatch(
         anyOf(
           says.stillMajority(),
-          'so it stays chosen',
+          asText(says.staysChosen()),
           says.retried({ client: 'C1' }),
           says.caughtUp(),
         ),
@@ -332,7 +334,10 @@ test('a paused run that loses its majority says so and rests', () => {
   const { eventIndex } = run.session.store.getState();
   for (const node of [2, 3]) run.perform({ type: 'crash', node }, '', eventIndex);
   play(5);
-  expect([sentence(), isResting()]).toEqual([expect.stringMatching(/^No majority/), true]);
+  expect([sentence(), isResting()]).toEqual([
+    expect.stringMatching(startsWith(says.noMajority())),
+    true,
+  ]);
 });
 
 test('random clicks never harm or stall it, and its history stays bounded', {

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+
 import { act as actAsync } from 'react';
 import { expect, test, vi } from 'vitest';
 import {
@@ -8,6 +9,7 @@ import {
 } from '#engine/session/experiments/experiments';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
 import { getCaption } from '#engine/session/views/caption';
+import { asText, says } from '#testing/captions.testkit';
 import { renderWithSession } from '../../../testing/web/services/renderPage.testkit.tsx';
 import { submitClerkCall } from '../../panels/key-value/clerkCalls.ts';
 import { Presentation } from './Presentation.tsx';
@@ -55,8 +57,8 @@ test.each([
 test('a stuck run is presented with its cause and its remedy', async () => {
   const { page, act } = await presentPut(openEmpty, [2, 3]);
   expect(page.textContent).toContain(
-    'No majority: only 1 of 3 servers is up, and 2 are needed. Restart S2',
+    asText(says.noMajority({ up: 1, total: 3, verb: 'is', needed: 2 }), '. Restart S2'),
   );
   await act(() => page.querySelector('.hold-up button').click());
-  expect(page.textContent).not.toContain('No majority');
+  expect(page.textContent).not.toMatch(says.noMajority());
 });

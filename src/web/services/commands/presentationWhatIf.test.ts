@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { asText, says } from '#testing/captions.testkit';
 import { createLessonFixture } from '#testing/engine/session/lessonPlayer.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { SLIDE_CLICKS } from '../clicks/clickActions.ts';
@@ -138,7 +139,7 @@ describe('stepping in a what-if', () => {
     click(2);
     telling.next();
     expect(telling.describeStop()).toBe(
-      'No majority: only 1 of 3 servers is up, and 2 are needed.',
+      asText(says.noMajority({ up: 1, total: 3, verb: 'is', needed: 2 }), '.'),
     );
   });
 

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { describeLoneDecision } from '#engine/narration/sentences/describeLoneDecision';
 import { digestSnapshot } from '#engine/scenario/sharing/digests';
 import { describeProgressObstacle } from '#engine/snapshot/obstacles';
+import { asText, says } from '#testing/captions.testkit';
 import { createLessonFixture } from '#testing/engine/session/lessonPlayer.testkit';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { SLIDE_CLICKS } from '../clicks/clickActions.ts';
@@ -67,9 +68,19 @@ describe('a what-if ends with its outcome', () => {
     ],
     ['introduction', 1, [1], expect.stringMatching(/^S2 and S3 can .*majority\.$/)],
     ['introduction', 4, [1], 'apple is chosen, but no server knows it.'],
-    ['introduction', 1, [2, 3], 'No majority: only 1 of 3 servers is up, and 2 are needed.'],
-    ['introduction', 1, [1, 2, 3], 'No majority: all servers are down.'],
-    ['life-of-an-append', 1, [1], 'C1 retried, and S2 applied k+=x once.'],
+    [
+      'introduction',
+      1,
+      [2, 3],
+      asText(says.noMajority({ up: 1, total: 3, verb: 'is', needed: 2 }), '.'),
+    ],
+    ['introduction', 1, [1, 2, 3], asText(says.noMajority(), ': ', says.allServersDown(), '.')],
+    [
+      'life-of-an-append',
+      1,
+      [1],
+      asText(says.retried({ client: 'C1' }), ', and S2 applied k+=x once.'),
+    ],
     ['who-may-forget', 1, [1], 'C1 only calls S1, which is down.'],
     ['multi/stable-leader', 1, [1], 'S3 was elected leader, and got a=1 chosen.'],
     ['multi/hole-takeover', 1, [1], 'S2 was elected leader, and got A chosen.'],
@@ -81,7 +92,7 @@ describe('a what-if ends with its outcome', () => {
       'pmmc/reconfiguration',
       1,
       [3, 4],
-      'No majority: only 1 of 3 acceptors is up, and 2 are needed.',
+      asText(says.noMajority(), ': only 1 of 3 acceptors is up, and 2 are needed.'),
     ],
   ])('%s, slide %i, crash %j', async (id, slide, servers, outcome) => {
     const page = await lesson(id, slide);
@@ -120,8 +131,8 @@ describe('a what-if ends with its outcome', () => {
   });
 
   test.each([
-    [5, 'S1 is cut off from a majority.'],
-    [3, 'No server can reach a majority: S2 is down, and the network is partitioned.'],
+    [5, asText('S1 is ', says.cutOff(), '.')],
+    [3, asText(says.noServerReachesMajority(), ': S2 is down, and the network is partitioned.')],
   ])('a partition of %i servers stays as it was', (peers, reason) => {
     const others = ['S2', 'S3', 'S4', 'S5'].slice(0, peers - 1);
     const script = [{ partition: [['S1'], others] }, { say: 'A' }, start('S1', 'x')];
@@ -171,7 +182,7 @@ describe('the calls of the lesson', () => {
     page.click(2, 3);
     page.finish();
     expect(describeProgressObstacle(page.state().snapshot)).toBe(
-      'No majority: only 1 of 3 servers is up, and 2 are needed.',
+      asText(says.noMajority({ up: 1, total: 3, verb: 'is', needed: 2 }), '.'),
     );
     page.click(2);
     expect(describeProgressObstacle(page.state().snapshot)).toBeNull();

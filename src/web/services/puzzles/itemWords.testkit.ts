@@ -83,6 +83,7 @@ const MEANINGS = {
   'apple is not chosen in ballot 1.S1': not(isChosen({ value: 'apple', ballot: '1.S1' })),
   'S3 proposes apple': proposes(3, 'apple'),
   'apple is not chosen': not(isChosen({ value: 'apple' })),
+  // These words belong to a puzzle's goal.
   'S3 sends accept for pear': proposes(3, 'pear'),
   'apple is chosen': isChosen({ value: 'apple' }),
   'pear is chosen': isChosen({ value: 'pear' }),

@@ -5,7 +5,7 @@ import { describeFinding } from '#engine/scenario/puzzle/describeFinding';
 import { isOwnRun, isPuzzle } from '#engine/scenario/runKinds';
 import { getCaption } from '#engine/session/views/caption';
 import { renderPhrase } from '#protocols/shared/phrase';
-import { says } from '#testing/captions.testkit';
+import { inOrder, says } from '#testing/captions.testkit';
 import { getBundledScenarios } from '#testing/engine/scenario/bundledScenarios.testkit';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { buildSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
@@ -33,12 +33,12 @@ const MISSES = {
   ],
   adopt: [
     [drop('decided', 'S1', 'S3')],
-    /had to adopt apple.*both ballots/,
+    inOrder(says.hadToAdopt({ value: 'apple' }), 'both ballots'),
     ['S1, S2 and S3 accepted it in 1.S1'],
   ],
   pear: [
     [drop('accept', 'S1', 'S2'), drop('accept', 'S1', 'S3')],
-    /had to adopt apple/,
+    says.hadToAdopt({ value: 'apple' }),
     ['S1, S2 and S3 accepted it in 1.S3', 'S3 proposed apple'],
   ],
   'two-values': [
@@ -46,15 +46,19 @@ const MISSES = {
     /learned from S1 that apple/,
     ['only apple is chosen'],
   ],
-  'break-paxos': [[drop('decided', 'S1', 'S3')], /had to adopt apple/, ['only apple is chosen']],
+  'break-paxos': [
+    [drop('decided', 'S1', 'S3')],
+    says.hadToAdopt({ value: 'apple' }),
+    ['only apple is chosen'],
+  ],
   'no-op': [
     [crashAfter('promise', 'S3', 'S1')],
-    /wanted a no-op, but had to adopt/,
+    says.hadToAdopt({ server: /S\d/, wanted: 'a no-op' }),
     ['only a=x is chosen'],
   ],
   'logged-twice': [
     [crashAfter('request', 'C1', 'S1')],
-    /no-op filled the hole/,
+    says.noOpFilledHole(),
     ['it is chosen in 1 instance'],
   ],
   'append-thrice': [[drop('reply', 'S1', 'C1')], /applied a\+=x twice/, ['S3’s store reads xx']],
@@ -68,7 +72,7 @@ const MISSES = {
   'finish-slot': [[drop('heartbeat', 'S1', 'S3')], /S3/, ['S3 only learned apple']],
   'leader-no-op': [
     [drop('p2a', 'S1', 'S2'), drop('p2a', 'S1', 'S3')],
-    /caught up/,
+    says.caughtUp(),
     ['only apple is chosen'],
   ],
   'lost-vote': [

@@ -2,6 +2,7 @@ import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { anyOf, asText, joined, says, startsWith } from '#testing/captions.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { listLackingSlots } from '../../../history/lagTrace.ts';
@@ -77,7 +78,7 @@ describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
       const run = missRequests({ protocol }, { type: 'crash', node: 3 }, count);
       run.act({ type: 'restart', node: 3 });
       expect(listCaptions(run).slice(0, -1).join()).not.toContain('garbage-collect');
-      expectTrueOutcome(run, /^S3 has caught up/);
+      expectTrueOutcome(run, startsWith(says.caughtUp({ server: 'S3' })));
       expect(run.caption()).not.toContain('adopt');
     },
   );
@@ -98,14 +99,20 @@ describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
           ? []
           : [
               expect.stringMatching(
-                /^S4 and S5 are catching up on the (\d+ )?\w+ that they missed/,
+                startsWith(
+                  'S4 and S5 are ',
+                  says.catchingUp(),
+                  / on the (\d+ )?\w+ that they missed/,
+                ),
               ),
             ],
       );
       if (!hasRequest)
-        expect(captions.join()).toMatch(isLastStop ? 'slots 4 to 9' : 'catching up on the 6 ');
-      expect(captions.slice(0, -1).join()).not.toContain('caught up');
-      expectTrueOutcome(run, /S4 and S5 have caught up/);
+        expect(captions.join()).toMatch(
+          isLastStop ? 'slots 4 to 9' : asText(says.catchingUp(), ' on the 6 '),
+        );
+      expect(captions.slice(0, -1).join()).not.toMatch(says.caughtUp());
+      expectTrueOutcome(run, joined('S4 and S5 have ', says.caughtUp()));
     },
   );
 });
@@ -119,7 +126,9 @@ test.each(['basic', 'multi'])(
       run.act({ type: 'restart', node: 3, storage: 'lost' });
       const captions = listCaptions(run);
       const claim = captions.join().match(/S3 cannot catch up: [^.,]+/);
-      expect(captions.join()).not.toMatch(/catch(es|ing) up|caught up|began to/);
+      expect(captions.join()).not.toMatch(
+        anyOf('catches up', says.catchingUp(), says.caughtUp(), 'began to'),
+      );
       expect(findFalseSentences(`${claim}.`, observeRun(run))).toEqual([]);
     }
   },
@@ -134,7 +143,7 @@ test.each([
   run.call();
   run.act({ type: 'heal' });
   expect(listCatchUps(run.state())).toMatchObject([{ server, missed: listUnlearned(run, server) }]);
-  expectTrueOutcome(run, new RegExp(`S${server} has caught up`));
+  expectTrueOutcome(run, says.caughtUp({ server: `S${server}` }));
 });
 
 test('with three clients, the outcome of a leader’s crash names the takeover', SLOW, () => {
@@ -143,7 +152,7 @@ test('with three clients, the outcome of a leader’s crash names the takeover',
     for (const client of range(3)) run.call(client, 'put', `v${client}`);
     run.step(steps);
     run.act({ type: 'crash', node: 2 });
-    expectTrueOutcome(run, /S[13] took over|new leader S[13]/);
+    expectTrueOutcome(run, anyOf(says.tookOver({ server: /S[13]/ }), /new leader S[13]/));
   }
 });
 

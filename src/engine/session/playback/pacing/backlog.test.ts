@@ -1,7 +1,7 @@
 import { sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
-import { says, startsWith } from '#testing/captions.testkit';
+import { anyOf, asText, says, startsWith } from '#testing/captions.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
@@ -10,7 +10,11 @@ import { ROUND_MS } from './leg.ts';
 import { createReader } from './readingTime.ts';
 
 const BACKLOG = /with (\d+) more queued/;
-const TURN = /^C(\d)’s (.+) (?:succeeded|returns .+|finds nothing)\. C1 sends (.+), with/;
+const TURN = startsWith(
+  /C(\d)’s (.+) /,
+  anyOf(says.answered(), /returns .+/, 'finds nothing'),
+  /\. C1 sends (.+), with/,
+);
 const FRAME_MS = 50;
 
 function openWithRequests(options, requests) {
@@ -43,9 +47,9 @@ describe.each(PROTOCOL_NAMES)('a backlog in %s', (protocol) => {
     expect(countAnswers(sandbox)).toBe(5);
     expect(getTexts(captions.slice(0, 4))).toEqual([
       'C1 sends one request at a time: now a=x, with 4 more queued.',
-      'C1’s a=x succeeded. C1 sends a=y, with 3 more queued.',
-      'C1’s a=y succeeded. C1 sends a=z, with 2 more queued.',
-      'C1’s a=z succeeded. C1 sends a=u, with 1 more queued.',
+      asText('C1’s ', says.answered({ value: 'a=x' }), '. C1 sends a=y, with 3 more queued.'),
+      asText('C1’s ', says.answered({ value: 'a=y' }), '. C1 sends a=z, with 2 more queued.'),
+      asText('C1’s ', says.answered({ value: 'a=z' }), '. C1 sends a=u, with 1 more queued.'),
     ]);
     expect(captions[4].text).toMatch(says.answered({ value: 'a=u' }));
     for (const { ms } of captions.slice(1, 4)) expect(ms).toBeLessThanOrEqual(ROUND_MS + FRAME_MS);
@@ -96,7 +100,7 @@ test('Next phase keeps the phases of a request that has others behind it, and so
   const { session, caption, frames } = openWithRequests({}, puts('xy'));
   frames(16);
   session.playback.pause();
-  expect(caption()).toMatch(/^S1 proposes a=x/);
+  expect(caption()).toMatch(startsWith(says.proposes({ server: 'S1', value: 'a=x' })));
   session.playback.nextPhase();
   expect(caption()).toMatch(startsWith(says.majorityPromised()));
   session.playback.playOn();

@@ -9,6 +9,7 @@ import {
   type SlideOptions,
 } from '#engine/session/lesson/slideOptions';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
+import { asText, says } from '#testing/captions.testkit';
 import { COURSE_IDS, loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { getSlideState } from '../../../screens/presentation/deck/thumbnailSessions.ts';
 import { measureLog } from '../sizes.ts';
@@ -102,7 +103,7 @@ describe('garbage collection', () => {
 
   test('names the crashed server that holds it up', () => {
     expect(logAt('who-may-forget', 3).notes).toContain(
-      'S3 is holding up garbage collection: S1 has not heard Done 3 from it.',
+      asText(says.holdsUpCollection({ server: 'S3' }), ': S1 has not heard Done 3 from it.'),
     );
   });
 
@@ -193,6 +194,7 @@ describe('duplicates', () => {
     const notes = [1, 2].map((slide) => logAt('course/07-at-most-once-twice', slide).notes);
     expect(notes).toEqual([
       [],
+      // These words belong to the note under the log.
       ['S2’s duplicate table has C1.1 → ok, so that request is applied only once.'],
     ]);
   });

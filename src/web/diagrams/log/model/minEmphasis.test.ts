@@ -8,6 +8,7 @@ import { LIBRARY_OPTIONS } from '#engine/session/sandbox/newRun';
 import { resolveCaption } from '#engine/session/views/caption';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { says } from '#testing/captions.testkit';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { layOutSandboxLog, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
 
@@ -121,7 +122,7 @@ test.each(['basic', 'multi'])(
     run.session.playback.setKeepSending(true);
     run.session.playback.pause();
     while (run.state().snapshot.facts.calls.length < 7) run.session.playback.nextPhase();
-    expect(run.caption()).toContain('S3 is holding up garbage collection');
+    expect(run.caption()).toMatch(says.holdsUpCollection({ server: 'S3' }));
     expect(readMin(run)).toMatchObject({
       strong: [expect.any(String)],
       sumOf: expect.any(String),

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { asText, says } from '#testing/captions.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
 import { listClicks, openClickedRun, openRun } from '#testing/engine/narration/clicks.testkit';
 import { start } from '#testing/engine/scenario/cluster.testkit';
@@ -66,7 +67,11 @@ test.each([
   for (const { id } of accepts) run.act({ type, wire: id });
   run.rest();
   expect(listMarks()).toMatchObject([{ kind }, { kind }]);
-  expect(run.caption().includes('rejected the late accept of a=x at 1.S1 in instance 0')).toBe(
-    type === 'release',
-  );
+  expect(
+    run
+      .caption()
+      .includes(
+        asText(says.lateAcceptRejected({ value: 'a=x', ballot: '1.S1' }), ' in instance 0'),
+      ),
+  ).toBe(type === 'release');
 });

@@ -98,6 +98,7 @@ describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) =>
       playRequests(missed);
       act({ type: 'restart', node: 1 });
       playUntil(() => state().captionTopic === 'outcome');
+      // These words belong to the name of a band.
       expect(listBandNames(layOutLow(sandbox)).join()).toMatch(/caught up|already chosen/);
     },
   );

@@ -22,6 +22,7 @@ import {
 import { boxesOverlap } from '#lib/geometry';
 import { compareBallots, formatBallot } from '#protocols/shared/ballot';
 import { renderPhrase } from '#protocols/shared/phrase';
+import { endsWith, says, startsWith } from '#testing/captions.testkit';
 import { SentenceChecker } from '#testing/claims/sentenceChecker.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
@@ -445,7 +446,7 @@ describe('playback', () => {
   it('only replays the clicks, each with its own caption', () => {
     const run = openNetwork();
     const { playback } = run.session;
-    expect(run.caption()).toMatch(/^You are the network/);
+    expect(run.caption()).toMatch(startsWith(says.networkIntroduced()));
     const captions = ROUND.map((target) => {
       run.click(target);
       return run.caption();
@@ -501,7 +502,7 @@ describe('the servers’ buttons', () => {
     run.click(1, 3, 'prepare 1.S3, S3 to S2');
     for (const to of ['S2', 'S3'])
       run.click(`prepare 1.S1, S1 to ${to}`, `reject 1.S1, ${to} to S1`);
-    expect(run.caption()).toMatch(/S\d will retry when you press its button\.$/);
+    expect(run.caption()).toMatch(endsWith(says.retriesOnPress({ server: /S\d/ })));
   });
 });
 

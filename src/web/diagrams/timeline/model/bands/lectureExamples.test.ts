@@ -4,6 +4,7 @@ import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getLogProgress } from '#engine/snapshot/logMarkers';
 import { listTimeoutEvents } from '#engine/snapshot/timeouts';
+import { asText, says } from '#testing/captions.testkit';
 import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { playImprovisedRun } from '#testing/engine/narration/generatedRuns.testkit';
 import { testCases } from '#testing/lib/cases.testkit';
@@ -80,7 +81,7 @@ test('the no-ops of a takeover are cells, and a band names the other slots that 
   );
   run.act({ type: 'crash', node: 2 });
   run.goByPhase();
-  expect(run.caption()).toContain('no-ops filled the holes in slots 2 and 3');
+  expect(run.caption()).toContain(asText('no-ops ', says.holesFilled({ slots: 'slots 2 and 3' })));
   expect(describeLog(layOutSandboxLog(run.session, BOX))[1]).toContain('no-op | no-op');
 });
 

@@ -59,6 +59,7 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
     expect(findConcurrency(run.branch)).toMatchObject({ contestedSlot: null, hasOverlap: false });
     expect(listBandNames(layout).join()).toContain(`s ${slots}: decided without S${node}`);
     expect(listBandNames(layout).at(-1)).toBe(
+      // These words belong to the name of a band.
       `S${node} catches up: caught up on ${protocol === 'basic' ? 'instances' : 'slots'} ${slots}`,
     );
     expect(listLabels(layout)).toEqual(expect.arrayContaining(['crashed', 'restarted']));

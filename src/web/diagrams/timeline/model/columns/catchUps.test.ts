@@ -52,6 +52,7 @@ test('a request that had to wait for a catch-up is drawn with it', {
   });
   run.rest();
   const layout = run.layout('messages');
+  // These words belong to the name of a band.
   expect(listBandNames(layout)).toContain('S3 catches up: caught up on instances 0–1');
   expect(layout.arrows.map(({ arrow }) => arrow.name)).toContainEqual(
     expect.stringMatching(/^request .*C1 to S3.*get a$/),

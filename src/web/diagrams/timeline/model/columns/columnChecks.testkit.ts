@@ -3,6 +3,7 @@ import { expect } from 'vitest';
 import { resolveCaption } from '#engine/session/views/caption';
 import { findOutcome } from '#engine/session/views/findOutcome';
 import { boxesOverlap } from '#lib/geometry';
+import { says, startsWith } from '#testing/captions.testkit';
 import { findEvidenceProblems } from '#testing/claims/evidence.testkit';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
 import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit';
@@ -79,7 +80,11 @@ export function checkCaption(run, checksMilestones = true) {
   expect(findEvidenceProblems(resolved, run.state()), caption).toEqual([]);
   const isOutcome = findOutcome(run.state()) !== null;
   // The answer's own sentence is checked with those of the rules.
-  if (/^C\d gets a reply/.test(caption) || (!isOutcome && !checksMilestones)) return;
+  if (
+    startsWith(says.replyReceived({ client: /C\d/ })).test(caption) ||
+    (!isOutcome && !checksMilestones)
+  )
+    return;
   const observed = observeRun(run);
   if (isOutcome) expect(findFalseSentences(caption, observed), caption).toEqual([]);
   else expect(findFalseMilestoneSentences(caption, captionTopic, observed), caption).toEqual([]);

@@ -2,6 +2,7 @@ import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { describeMessage } from '#protocols/registry/presenters';
+import { asText, says } from '#testing/captions.testkit';
 import { listBandNames, openRun } from '#testing/engine/narration/clicks.testkit';
 import { makeTwoHoles } from '#testing/web/diagrams/contests.testkit';
 import { LOW_BOX, layOutSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
@@ -226,7 +227,10 @@ test('a phone keeps the promises and the votes that the caption cites', () => {
   start(run, 1, 'A');
   run.goByPhase();
   expect(run.caption()).toBe(
-    'S1 wanted A, but had to adopt B from S2’s promise: B at 1.S3 beats A at 1.S1. B is chosen in both ballots, 1.S3 and 2.S1.',
+    asText(
+      says.hadToAdopt({ server: 'S1', wanted: 'A', value: 'B' }),
+      ' from S2’s promise: B at 1.S3 beats A at 1.S1. B is chosen in both ballots, 1.S3 and 2.S1.',
+    ),
   );
   const layout = layOutAt(run.model('ballots'), 23);
   expect(listNames(layout)).toEqual(
