@@ -91,7 +91,7 @@ test('a first visit has three buttons, and a click on a chapter plays from there
   ]);
   await expect(chapters.getByRole('button')).toHaveCount(5);
   await expect(current).toHaveText('One request');
-  await expect(live).toContainText('so it asks everyone to accept a=1');
+  await expect(live).toContainText('so S1 asks all to accept a=1');
   await expect(live).not.toContainText('forgotten');
   const picture = await page.locator('.live-picture').boundingBox();
 
@@ -136,6 +136,16 @@ test('on a large monitor, Course shows the course from its heading, and none of 
   await expect(page.getByRole('heading', { name: 'The course' })).toBeInViewport({ ratio: 1 });
   await expect(live).not.toBeInViewport();
   await expect(link).toHaveAttribute('aria-current', 'page');
+});
+
+test('the first chapter explains an instance and a ballot, and later ones leave that out', async ({
+  page,
+}) => {
+  const { live } = await openHome(page);
+  const terms = live.getByText(/^An instance is .* A ballot, such as 1\.S1, is /);
+  await expect(terms).toBeInViewport({ ratio: 1 });
+  await live.getByRole('button', { name: 'A server crashes' }).click();
+  await expect(terms).toBeHidden();
 });
 
 test('under reduced motion it starts paused', async ({ page }) => {

@@ -68,7 +68,8 @@ function start() {
 test('the first frame is the first request, with its accepts halfway', () => {
   const { run, state, sentence } = start();
   const { snapshot } = state();
-  expect(sentence()).toBe('S1 has promises from a majority, so it asks everyone to accept a=1.');
+  // These words belong to Home's opening sentence.
+  expect(sentence()).toBe('A majority promised, so S1 asks all to accept a=1.');
   expect([1, 2, 3].map((server) => getLogCell(snapshot, server, 0).state)).toEqual([
     'accepted',
     'promised',
