@@ -304,12 +304,12 @@ test('a reload keeps the slide, and Back crosses into the chapter before', async
 });
 
 test('a term links to its lesson, and Back returns to the slide', async ({ page }) => {
-  await openSlide(page, 'the undecided hole');
+  await openSlide(page, 'still undecided: a hole');
   await caption(page).getByRole('button', { name: 'hole' }).click();
   await page.getByRole('link', { name: /^Lesson\s6$/ }).click();
   await expect(page.getByRole('main').getByText(/^Lesson 6 of/)).toBeVisible();
   await page.goBack();
-  await expect(caption(page)).toContainText('the undecided hole');
+  await expect(caption(page)).toContainText('still undecided: a hole');
 });
 
 test('an embed shows a range of slides, with their chapters', async ({ page }) => {
@@ -332,7 +332,7 @@ test('the handout has every slide', async ({ page }) => {
 });
 
 test('axe finds nothing in the stores or the two chosen values', async ({ page }) => {
-  for (const words of ['the stores end up different', 'Voting alone is broken']) {
+  for (const words of ['so the stores differ', 'Voting alone is broken']) {
     await openSlide(page, words);
     await expect(region(page, 'Timeline')).toBeVisible();
     expect((await axe(page).analyze()).violations).toEqual([]);

@@ -18,7 +18,7 @@ export const THE_PROBLEM: readonly SlideText[] = [
     heading: 'Two writes',
     figure: 'two-writes',
     values: WRITES,
-    text: 'Now each has a line, on which time runs to the right. Arrows are messages: C1 asks S1 to set **a=x**, and C2 asks S3 to set **a=y**.',
+    text: 'In this diagram, time runs to the right, and arrows are messages. C1 asks S1 to set **a=x**, and C2 asks S3 to set **a=y**.',
     notes:
       'A client may ask any server, so that it does not depend on one. Neither S1 nor S3 knows about the other’s request.',
   },
@@ -26,7 +26,7 @@ export const THE_PROBLEM: readonly SlideText[] = [
     heading: 'The copies differ',
     figure: 'crossed-writes',
     values: WRITES,
-    text: 'Suppose that servers pass writes on, and apply each as it arrives. The orders differ, so the stores end up different.',
+    text: 'Suppose that servers pass writes on, and apply each as it arrives. The writes arrive in different orders, so the stores differ.',
     notes:
       'Nothing has failed: every message arrived, and every server applied both writes. Yet a client that reads key a gets y from S1 and x from S3.',
   },
