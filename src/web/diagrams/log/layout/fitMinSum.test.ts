@@ -24,13 +24,13 @@ function describeForm(known, logWidth, height) {
 }
 
 test.each([
-  [[3, 2, 0], 26, 4, 'box: S1 last heard Done … / Min = lowest + 1 = 1, so it forgets only 0'],
-  [[3, 2, 0], 26, 3, 'S1 last heard Done … / Min = lowest + 1 = 1, so it forgets only 0'],
-  [[3, 2, 0], 19.5, 3, 'S1 last heard Done … / Min = lowest + 1 = 1'],
-  [[3, 2, 0], 17, 3, 'S1 last heard … / Min = lowest Done + 1 = 1'],
-  [[3, 2, 0], 32, 1.5, 'S1 last heard Done … Min = lowest + 1 = 1'],
-  [[3, 2, null], 26, 3, 'S1 last heard Done … / Min stays 0: no Done from S3'],
-  [[3, 2, null], 19, 3, 'S1 last heard … / Min stays 0: no Done from S3'],
+  [[3, 2, 0], 26, 4, 'box: Done, as S1 last heard … / Min = lowest + 1 = 1, so it forgets only 0'],
+  [[3, 2, 0], 26, 3, 'Done, as S1 last heard … / Min = lowest + 1 = 1, so it forgets only 0'],
+  [[3, 2, 0], 19.5, 3, 'S1’s Done table … / Min = lowest + 1 = 1'],
+  [[3, 2, 0], 17, 3, 'S1’s table … / Min = lowest Done + 1 = 1'],
+  [[3, 2, 0], 32, 1.5, 'S1’s Done table … Min = lowest + 1 = 1'],
+  [[3, 2, null], 26, 3, 'Done, as S1 last heard … / Min stays 0: no Done from S3'],
+  [[3, 2, null], 19, 3, 'S1’s table … / Min stays 0: no Done from S3'],
   [[3, 2, 0, 2, 2], 18, 3, 'none'],
   [[3, 2, 0], 9, 4, 'none'],
   [[3, 2, 0], 40, 1, 'none'],

@@ -78,7 +78,7 @@ export function placeKey(
   const hasLateMark = marks.some(({ text }) => text === getText([LATE_MARK.label ?? []]));
   const lateness = hasDelays
     ? 'late: arrives where its bent arrow ends'
-    : 'late: arrives further right';
+    : 'late: arrives in a later column';
   const signs = [
     ...(model.explainsLateMarks && (hasLateMark || hasDelays) ? [lateness] : []),
     ...model.key.slice(0, 1),

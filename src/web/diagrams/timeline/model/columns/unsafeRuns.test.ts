@@ -84,8 +84,8 @@ test.each([
     /^accept 1\.S1, own/.test(name),
   );
   expect(accepts.map(({ heading, proposer }) => [getText(heading), proposer])).toEqual([
-    ['accept 1.S1 its own A', 1],
-    ['accept 1.S1 its own B', secondProposer],
+    ['accept 1.S1 own value A', 1],
+    ['accept 1.S1 own value B', secondProposer],
   ]);
 });
 
