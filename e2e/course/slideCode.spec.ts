@@ -80,7 +80,7 @@ test('Terms defines the words of the open tab', async ({ page }) => {
 
 test('no step is marked under a bug that the code does not show', async ({ page }) => {
   const dialog = await openCode(page, 'bugs/count-replies', 2);
-  await expect(dialog).toContainText('This run departs from it');
+  await expect(dialog).toContainText('This run does not follow it');
   await expect(dialog.locator('[aria-current="step"]')).toHaveCount(0);
 });
 

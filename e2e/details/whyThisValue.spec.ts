@@ -18,7 +18,9 @@ for (const [width, height] of [
     await scope.button('Why this value?').press('Enter');
     const dialog = page.getByRole('dialog', { name: 'Instance 0: why this value?' });
     await expect(dialog.getByRole('columnheader', { name: 'S3' })).toBeInViewport();
-    await expect(dialog.getByRole('list', { name: 'Ballots' })).toContainText('was free');
+    await expect(dialog.getByRole('list', { name: 'Ballots' })).toContainText(
+      'could pick any value',
+    );
     await expect(dialog.locator(':focus')).toHaveCount(1);
     expect((await axe(page).include('dialog').analyze()).violations).toEqual([]);
 

@@ -115,7 +115,7 @@ for (const isFull of [false, true])
     else await page.waitForFunction(() => sessionStorage.getItem('paxoscope.session'));
     await scope.button('Share').click();
     await expect(scope.panel('This session')).toContainText(
-      isFull ? 'is not saved' : 'is kept on this device, and is back after a reload',
+      isFull ? 'is not saved' : 'is kept on this device, so a reload restores it',
     );
   });
 

@@ -133,8 +133,8 @@ test('a server’s reason says all that its card can show', () => {
   const labels = getProtocolLabels(snapshot.protocol, DEFAULT_PREFERENCES.words);
   const reasons = [1, 3].map((id) => explainServer(getServerView(snapshot, id, 0), labels));
   expect(reasons).toEqual([
-    'In instance 0, S1 has crashed, has promised to take no ballot below 1.S1 and has accepted apple in ballot 1.S1.',
-    'In instance 0, S3 has heard 1 of the 2 promises it needs and has promised to take no ballot below 1.S3.',
+    'In instance 0, S1 has crashed, has promised to reject ballots below 1.S1 and has accepted apple in ballot 1.S1.',
+    'In instance 0, S3 has heard 1 of the 2 promises it needs and has promised to reject ballots below 1.S3.',
   ]);
 });
 

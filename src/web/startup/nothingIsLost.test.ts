@@ -364,7 +364,7 @@ describe('after a reload, Back', () => {
     localStorage.clear();
     tab = await reload(tab);
     await tab.navigate(() => tab.history.go(-1));
-    expect(tab.state().toast.text).toContain('did not survive');
+    expect(tab.state().toast.text).toContain('was lost when the page reloaded');
   });
 });
 

@@ -23,8 +23,8 @@ export function GoToForm() {
         <input name="place" defaultValue={eventIndex} autoComplete="off" data-focus />
       </label>
       <p>
-        This branch has {length} events so far; what lies beyond is played. With “ms”, as in
-        “1 240 ms”, it is a time.
+        This branch has {length} events so far. A higher number plays the run up to that event. To
+        go to a time instead, add “ms”, as in “1 240 ms”.
       </p>
     </ActionFormDialog>
   );

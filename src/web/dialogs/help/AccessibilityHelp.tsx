@@ -10,8 +10,8 @@ export function AccessibilityHelp(): ReactElement {
       <summary>Keyboard, screen reader and zoom</summary>
       <ul>
         <li>
-          <b>Keyboard.</b> The first presses of Tab offer links that skip to the controls, the
-          picture and playback. In a picture, ↑ and ↓ choose a message, and Enter acts on it.
+          <b>Keyboard.</b> Press Tab at the start of the page for links that skip to the controls,
+          the picture and playback. In a picture, ↑ and ↓ choose a message, and Enter acts on it.
         </li>
         <li>
           <b>Screen reader.</b> Captions, questions and verdicts are spoken as they appear. Playing

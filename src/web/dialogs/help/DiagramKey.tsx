@@ -22,8 +22,8 @@ import './diagramKey.css';
 
 const LABELS = {
   Messages:
-    'Time goes right. A dotted arrow is in flight, and a cross is a lost message. A band is a round, an election or a catch-up.',
-  Log: 'A row for each server. Its bar ends at Done, the last instance that it has finished with. Its notch is Min: the lowest Done that it has heard, plus one. It forgets everything before Min.',
+    'Time runs to the right. A dotted arrow is a message in flight, and a cross is a lost one. Each band holds one round, election or catch-up.',
+  Log: 'Each server has a row. The bar ends at Done, the last instance that the server has finished with. The notch marks Min, the lowest Done that it has heard of plus one. It forgets everything before Min.',
   Ballots:
     'One instance, with a column for each phase and each server’s answer. Ballot 1.S1 is round 1 of S1.',
   Instances:

@@ -9,7 +9,7 @@ export function HelpDialog({ onClose }: { onClose(): void }) {
   const preferences = useSession((state) => state.preferences);
   const shortcuts = (
     <>
-      <p>Tab leads to servers, messages and panels; Enter and Space do there what a click does.</p>
+      <p>Tab moves between servers, messages and panels. Enter or Space acts like a click.</p>
       <div className="help-tables">
         {getAllShortcutGroups(preferences).map((group) => (
           <ShortcutTable key={group.title} {...group} />
@@ -21,9 +21,9 @@ export function HelpDialog({ onClose }: { onClose(): void }) {
   return (
     <HelpFrame shortcuts={shortcuts} onClose={onClose}>
       <p>
-        Every server is proposer, acceptor and learner. Click an arrow to drop its message, a lane
-        to crash its server at that moment, or a number in the log to go back to that round. With{' '}
-        <b>Details</b>, a click on the past shows the code that ran instead.
+        Every server is a proposer, an acceptor and a learner. Click an arrow to drop its message, a
+        server’s line to crash it at that moment, or a number in the log to go back to that round.
+        With <b>Details</b> open, clicking an earlier event instead shows the code that ran.
       </p>
     </HelpFrame>
   );

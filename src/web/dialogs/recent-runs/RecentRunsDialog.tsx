@@ -84,7 +84,7 @@ export function RecentRunsDialog({ onClose }: { onClose(): void }): ReactElement
         )}
         <ConfirmButton
           label="Erase everything…"
-          question="Erase all that Paxoscope keeps in this browser, for good? That is runs, attempts, drafts, playlists, progress, scores and settings. Other tabs of Paxoscope are cleared too. Links in the browser’s own history remain."
+          question="Permanently erase everything that Paxoscope keeps in this browser? This includes runs, attempts, drafts, playlists, progress, scores and settings. Other tabs of Paxoscope are cleared too. Links in the browser’s own history remain."
           confirmLabel="Erase everything"
           onConfirm={eraseEverything}
         />

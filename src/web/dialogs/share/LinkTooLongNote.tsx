@@ -6,8 +6,8 @@ export function LinkTooLongNote({ link }: { readonly link: string }) {
   return (
     <p className="muted">
       This link has {formatThousands(link.length)} characters. Links of up to{' '}
-      {formatThousands(MAX_QR_CHARACTERS)} get a QR code. A link is short when it leads to a
-      scenario that comes with this page, with little done or written by hand.
+      {formatThousands(MAX_QR_CHARACTERS)} get a QR code. A link stays short if it opens a built-in
+      scenario and you have added only a few actions or captions.
     </p>
   );
 }

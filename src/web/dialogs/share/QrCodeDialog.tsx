@@ -52,7 +52,7 @@ export function QrCodeDialog() {
         {link && !code && <LinkTooLongNote link={link} />}
         {start && !fromStart && !code && (
           <button type="button" className="button" onClick={() => setFromStart(true)}>
-            A code of the scenario as it comes with this page
+            Show a code for the unchanged scenario
           </button>
         )}
         {code && <p>{`${extent} ${getScanHint(code.isCoarse)}`.trim()}</p>}
@@ -64,6 +64,6 @@ export function QrCodeDialog() {
 function getScanHint(isCoarse: boolean): string {
   if (isOpenedFromFile()) return FILE_LINK_NOTE;
   if (isLocalUrl(getPageUrl()))
-    return 'This page is served on this machine alone: phones cannot open its address.';
+    return 'This page’s address works only on this computer, so phones cannot open it.';
   return isCoarse ? '' : 'From the back rows: zoom in with your camera.';
 }

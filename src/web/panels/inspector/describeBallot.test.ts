@@ -21,7 +21,7 @@ test('says who promised each ballot, and whether its value was free or forced', 
   expect(describeSlot('hole-and-no-op', 0)).toEqual(
     expect.arrayContaining([
       'S1, S2 and S3 promised; the proposer received 1 of the 2 promises needed and proposed nothing.',
-      'S2 and S3 promised; no vote was reported, so the value was free: no-op.',
+      'S2 and S3 promised; no vote was reported, so the proposer could pick any value: no-op.',
       // S3 learned the decision before S2’s promise arrived.
       'S2 and S3 promised; the proposer received 1 of the 2 promises needed in time and proposed nothing.',
       'S1 and S3 promised (S2 too, but the proposer went on without it); the highest vote reported was no-op in 2.S2, so that value was forced.',

@@ -44,7 +44,7 @@ export function describeBallot(ballot: SlotBallot, majority: number): readonly S
       : '';
   const opening = `${formatAcceptors(counted)} promised${aside}`;
   if (!highestReport)
-    return [`${opening}; no vote was reported, so the value was free: `, value, '.'];
+    return [`${opening}; no vote was reported, so the proposer could pick any value: `, value, '.'];
   return [
     `${opening}; the highest vote reported was `,
     { value: highestReport.value },

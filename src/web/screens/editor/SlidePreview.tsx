@@ -113,7 +113,7 @@ export function DiagramSelect({ draft, preview, onChange }: DiagramSelectProps):
   return (
     <label
       className="editor-diagrams"
-      title="The log is beside the cluster on all slides or on none, so that the servers hold still."
+      title="Either every slide shows the log beside the cluster or none does, so that the servers do not move between slides."
     >
       Show
       <select

@@ -97,9 +97,9 @@ export function Home(): ReactElement {
       </main>
       <ScreenDialogs hash={createHash('home', [])} shares="Opens this page.">
         The cluster on this page is a running simulation: click a server’s line to crash or restart
-        it, or an arrow to drop the message. A chapter’s name plays the film from there. The course
-        explains what you see, the sandbox lets you experiment, and Check your lab reads the logs of
-        your own implementation.
+        it, or an arrow to drop the message. Click a chapter’s name to play the run from there. The
+        course explains what you see, the sandbox lets you experiment, and Check your lab reads the
+        logs of your own implementation.
       </ScreenDialogs>
     </>
   );

@@ -78,7 +78,7 @@ export function SlideCodeDialog({ onClose }: { onClose(): void }): ReactElement 
           />
         )}
         {hidesBug ? (
-          <p>This is the correct protocol. This run departs from it, so no step is marked.</p>
+          <p>This is the correct protocol. This run does not follow it, so no step is marked.</p>
         ) : (
           <div className="slide-code-servers">
             <p role="status">{step ? 'Latest step of' : 'No step yet'}</p>

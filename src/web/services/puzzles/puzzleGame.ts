@@ -152,7 +152,7 @@ export function createPuzzleGame(session: Session, layout: LayoutStore): PuzzleG
     if (hidden && after) judgeOwnMove(hidden, after)();
     if (puzzle && !findPuzzle())
       notices.showToast(
-        'That is no move of the puzzle, so this is an ordinary run until you undo it.',
+        'The puzzle does not allow that action, so this is an ordinary run until you undo it.',
       );
     return isPerformed;
   };

@@ -34,7 +34,7 @@ function listHoldings(view: ServerView, labels: ProtocolLabels): readonly string
   if (decided !== null) return [`knows that the value is ${formatValueLabel(decided)}`];
   const facts: string[] = [];
   if (promised)
-    facts.push(`has ${labels.promised} to take no ballot below ${formatBallot(promised)}`);
+    facts.push(`has ${labels.promised} to reject ballots below ${formatBallot(promised)}`);
   if (accepted) {
     const value = formatValueLabel(accepted.value);
     facts.push(`has ${labels.accepted} ${value} in ballot ${formatBallot(accepted.ballot)}`);

@@ -18,7 +18,7 @@ export function explainCell(
   const slot = `${labels.position} ${cell.seq}`;
   const value = formatValueLabel(cell.value ?? '');
   const ballot = formatBallot(cell.ballot);
-  const hole = `This is a hole: ${server} knows a later ${labels.position}’s decision, but not this one’s`;
+  const hole = `This is a hole: ${server} knows the decision for a later ${labels.position}, but not for this one`;
   const chosen = `that ${cell.unseen === 'same' ? 'it' : 'another value'} is ${labels.chosen}`;
   const unknown = cell.unseen ? chosen : `the decision for ${slot}`;
   switch (kind) {
@@ -27,7 +27,7 @@ export function explainCell(
     case 'promised':
       return cell.hole
         ? `${hole}, where it has only ${labels.promised} ${ballot}.`
-        : `${server} has ${labels.promised} to take no ballot below ${ballot}, and holds no value for ${slot}.`;
+        : `${server} has ${labels.promised} to reject ballots below ${ballot}, and holds no value for ${slot}.`;
     case 'accepted':
       return `${server} has ${labels.accepted} ${value} in ballot ${ballot}, but does not know ${unknown}.`;
     case 'decided':

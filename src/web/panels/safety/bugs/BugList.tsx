@@ -35,7 +35,7 @@ export function BugList() {
     <div ref={scroller} className="safety-scroll bug-list">
       <p className="bug-list-intro">
         One bug is enough to break Paxos. Enable one and keep playing, or ask whether it is still
-        safe. A switch takes effect in this run from now on.
+        safe. Enabling a bug affects this run only from now on.
       </p>
       <div className="bug-list-filter">
         <Search size={14} aria-hidden="true" />

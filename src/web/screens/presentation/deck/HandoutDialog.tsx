@@ -19,7 +19,7 @@ type Option = keyof HandoutOptions;
 const LABELS: Readonly<Record<Option, readonly [label: string, hint: string]>> = {
   isWide: ['One slide per page', 'In 16:9. Print it to a PDF, for Beamer or any viewer.'],
   isCompact: ['Compact', 'Smaller clusters and captions, on fewer pages.'],
-  hasQuestions: ['Questions', 'Each ends its page, because the next slide answers it.'],
+  hasQuestions: ['Questions', 'A question ends its page, because the next slide answers it.'],
   hasNotes: ['Speaker notes', 'Printed below each slide.'],
 };
 

@@ -33,7 +33,9 @@ export function FullPageLink(): ReactElement {
   function open(): void {
     const current = update();
     if (!current)
-      page.notices.showToast('This run is too large for a link, so the tab starts over.');
+      page.notices.showToast(
+        'This run is too large for a link, so the new tab starts from the beginning.',
+      );
     const problem = openTab(getOwnUrl(current ?? getFullPageHash(location.hash)));
     if (problem) page.notices.report(problem);
   }
