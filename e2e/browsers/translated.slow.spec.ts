@@ -1,5 +1,6 @@
 import { getSlides } from '../../src/engine/history/slides.ts';
 import { COURSE_LESSONS } from '../../src/engine/scenario/course/course.ts';
+import { says } from '../../src/testing/captions.testkit.ts';
 import { loadBundled } from '../../src/testing/engine/scenario/catalogue.testkit.ts';
 import { Lesson } from '../support/lesson.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
@@ -83,7 +84,7 @@ test('a translated sandbox shows and says each caption once', async ({ page }) =
   await page.goto('./#view=sandbox');
   await scope.button('Put').click();
   await page.keyboard.press('End');
-  await expect(caption).toContainText('gets a reply');
+  await expect(caption).toContainText(says.replyReceived());
   const english = await stepThroughPut(async (text) =>
     expect(await listTranslatedPieces(caption)).toEqual([text]),
   );
@@ -115,7 +116,7 @@ test('the log’s title and Min’s sum are translated, apart from their names',
     await scope.button('Put').click();
     await scope.toEnd();
   }
-  await expect(page.locator('.log-sum')).toContainText('S1 last heard');
+  await expect(page.locator('.log-sum')).toContainText('S1’s Done table');
   const translatable = await page.locator('.log-header').evaluate((header) => {
     const walker = document.createTreeWalker(header, NodeFilter.SHOW_TEXT);
     let text = '';
@@ -123,7 +124,7 @@ test('the log’s title and Min’s sum are translated, apart from their names',
       if (walker.currentNode.parentElement.translate) text += walker.currentNode.textContent;
     return text;
   });
-  expect(translatable).toMatch(/Log by instance.*last heard.*lowest/);
+  expect(translatable).toMatch(/Log by instance.*table.*lowest/);
   expect(translatable).not.toMatch(/S\d|Done|Min/);
 });
 
