@@ -14,14 +14,10 @@ export interface HistoryStep<State, Record, Finding = unknown> {
 export interface HistoryStepper<State, Event, Record, Finding = unknown> {
   /**
    * Applies an event to a state.
-   * @param getKnownState the expensive results (`findings`) that were saved when this step first
+   * @param known the expensive results (`findings`) that were saved when this step first
    *   ran. They are passed when the step is replayed, so that they need not be recomputed.
    */
-  step(
-    state: State,
-    event: Event,
-    getKnownState?: readonly Finding[],
-  ): HistoryStep<State, Record, Finding>;
+  step(state: State, event: Event, known?: readonly Finding[]): HistoryStep<State, Record, Finding>;
   sameEvent(a: Event, b: Event): boolean;
 }
 

@@ -52,9 +52,9 @@ function write(run: RecordedRun, maxBytes: number, notation: Notation): ExportRe
 }
 
 function ednOf({ index, type, process, f, value, time, result }: JepsenEvent): string {
-  const writtenCount = result === undefined ? '' : `, :result ${ednText(result)}`;
+  const resultField = result === undefined ? '' : `, :result ${ednText(result)}`;
   const pair = `[${value.map(ednText).join(' ')}]`;
-  return `{:index ${index}, :type :${type}, :process ${process}, :f :${f}, :value ${pair}, :time ${time}${writtenCount}}`;
+  return `{:index ${index}, :type :${type}, :process ${process}, :f :${f}, :value ${pair}, :time ${time}${resultField}}`;
 }
 
 /**

@@ -66,7 +66,7 @@ type Update = Partial<ClerkContext> & Outbox<KvMessage>;
 export const CLERK_RETRY_TIMER = 'clerkRetry';
 
 export function createIdleClerk(self: Address, retryMs: number, asksAll = false): ClerkContext {
-  const enqueueCall = emptyIntMap<QueuedCall>();
+  const queue = emptyIntMap<QueuedCall>();
   return {
     self,
     retryMs,
@@ -75,7 +75,7 @@ export function createIdleClerk(self: Address, retryMs: number, asksAll = false)
     operation: null,
     servers: [],
     attempt: 0,
-    queue: enqueueCall,
+    queue,
   };
 }
 
@@ -179,7 +179,7 @@ export function finishAndCallNext(clerk: ClerkContext, event: ClerkReplyEvent): 
   return { ...begun, outbox: [...finished.outbox, ...begun.outbox] };
 }
 
-const nextCall = ({ queue: enqueueCall, calls }: ClerkContext) => getAt(enqueueCall, calls + 1);
+const nextCall = ({ queue, calls }: ClerkContext) => getAt(queue, calls + 1);
 
 export function nextCallHasPause(clerk: ClerkContext): boolean {
   return (nextCall(clerk)?.pauseMs ?? 0) > 0;
@@ -200,8 +200,8 @@ export function finishAndPause(clerk: ClerkContext, event: ClerkReplyEvent): Upd
 
 export function callNext(clerk: ClerkContext): Update {
   const call = nextCall(clerk) as QueuedCall;
-  const enqueueCall = deleteKeysBelow(clerk.queue, clerk.calls + 2);
-  return beginCall({ ...clerk, queue: enqueueCall }, { type: 'CALL', call });
+  const queue = deleteKeysBelow(clerk.queue, clerk.calls + 2);
+  return beginCall({ ...clerk, queue }, { type: 'CALL', call });
 }
 
 export function ignoreReply(clerk: ClerkContext, { from, id }: ClerkReplyEvent): Update {

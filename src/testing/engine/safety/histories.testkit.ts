@@ -106,12 +106,10 @@ export function generateHistory(random: TestRandom, shape: HistoryShape): Histor
     const lost = random.happens(shape.pending);
     const happened = !lost || random.happens(50);
     asked[index] = { ...operation, call, return: lost ? null : end };
-    return { index, effect, describeIfMet: happened };
+    return { index, effect, happened };
   });
   const registers = new Map<string, string | null>();
-  for (const { index } of effects
-    .filter((it) => it.describeIfMet)
-    .sort((a, b) => a.effect - b.effect)) {
+  for (const { index } of effects.filter((it) => it.happened).sort((a, b) => a.effect - b.effect)) {
     const answer = answered(asked[index] as HistoryOperation, registers);
     const reportsResult = answer.op !== 'append' || random.happens(shape.told ?? 0);
     asked[index] = reportsResult ? answer : { ...answer, result: null };
