@@ -59,9 +59,10 @@ async function expectPhases(page: Page, phases = PHASES): Promise<void> {
 async function expectLogFields(page: Page, entry: string, hasForgotten = false): Promise<void> {
   const [key, value] = entry.split(': ');
   expect.soft(await readTexts(page, '.log-head')).toEqual(expect.arrayContaining(['Store', key]));
-  // Min stands under each row, or once above the log.
-  const minLabel = page.locator('.log').getByText(/^Min \d/);
-  if (hasForgotten) await expect.soft(minLabel.first()).toBeVisible();
+  // Min is under each row, or once above the log. On a phone it has a column of its own.
+  const log = page.locator('.log');
+  const min = log.getByText(/^Min \d/).or(log.locator('[data-field="min"] b').getByText(/^\d+$/));
+  if (hasForgotten) await expect.soft(min.first()).toBeVisible();
   expect.soft(await readTexts(page, '[data-field="done"] b')).toHaveLength(3);
   await expect.soft(page.locator('.log-server .log-notch')).toHaveCount(hasForgotten ? 3 : 0);
   const values = await readTexts(page, '[data-field="store"] b');
