@@ -54,6 +54,9 @@ test.describe('installed from a git address', () => {
     await expect(page.getByRole('region', { name: 'Log', exact: true })).toBeVisible();
     const expected = { status: 0, output: expect.stringMatching(/^pass /) };
     expect(await installed.paxoscope(['scenario', OPENING])).toMatchObject(expected);
+    const trace = join(CHECKOUT_DIR, 'public/foreign/wrong.jsonl');
+    const violation = { status: 1, output: expect.stringContaining(':50: SD-accept-guard') };
+    expect(await installed.paxoscope(['check', trace])).toMatchObject(violation);
   });
 });
 
