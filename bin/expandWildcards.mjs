@@ -18,6 +18,6 @@ function expand(path) {
   // Only `*` and `?` are wildcards, so the rest of the glob syntax is switched off. Node has no way
   // to escape an opening brace, so any one character matches in its place.
   const pattern = path.replace(/[[(]/g, '[$&]').replaceAll('{', '?').replace(/\*+/g, '*');
-  const matches = globSync(pattern).sort();
+  const matches = globSync(pattern, { followSymlinks: true }).sort();
   return matches.length > 0 ? matches : [path];
 }
