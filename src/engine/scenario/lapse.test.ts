@@ -10,6 +10,7 @@ import { describeHarm } from '../narration/sentences/describeHarm.ts';
 import { describeDeed } from '../narration/sentences/describeLapse.ts';
 import { findBug, getAvailableBugs } from './bugCatalogue.ts';
 import { getBugLessonId } from './bugLesson.ts';
+import { decodeScenario } from './format/index.ts';
 import { findLapse } from './lapse.ts';
 import { createRun } from './run.ts';
 
@@ -128,6 +129,36 @@ test.each([
 ])('in %s, the harm of %s is not blamed on %s', (protocol, id, innocent) => {
   const lapse = getLapse(play(protocol, id, { broken: [id, innocent] }));
   expect(lapse).toMatchObject({ bugs: [id], furtherBugs: [] });
+});
+
+test.each([
+  ['down', []],
+  ['up', [{ restart: 'S1' }]],
+])('after a prelude that leaves S1 %s, the guilty one of two bugs is blamed', (_, ending) => {
+  const { scenario } = decodeScenario(
+    JSON.stringify({
+      format: 'paxoscope/1',
+      title: 'A prelude',
+      cluster: {
+        protocol: 'basic',
+        edition: 3,
+        peers: 3,
+        broken: ['amnesia-np', 'keep-own-value'],
+      },
+      prelude: [
+        { start: { peer: 'S1', seq: 0, value: 'apple' } },
+        { deliver: { kind: 'prepare', to: 'S2' } },
+        { deliver: { kind: 'promise', from: 'S2' } },
+        { deliver: { kind: 'accept', to: 'S2' } },
+        { kill: 'S1' },
+        ...ending,
+      ],
+      script: [{ start: { peer: 'S3', seq: 0, value: 'pear' } }],
+    }),
+  );
+  const branch = createBranch(createRun(scenario));
+  while (!hasHarm(branch) && branch.length < MAX_EVENTS && branch.forward());
+  expectLapseOf(branch, 'keep-own-value');
 });
 
 test('a bug that the harm needed in an earlier event is named too', () => {

@@ -80,11 +80,14 @@ export function findLapse(
   harm: Violation,
   budget = MAX_REPLAYED_EVENTS,
 ): Lapse | null {
-  const { cluster } = run.scenario;
+  const { cluster, prelude } = run.scenario;
   const kernel = getClusterKernel(cluster);
   const unsafeBugs = getAvailableBugs({ ...cluster, clerks: 1 })
     .filter((bug) => bug.harm === 'safety')
     .map(({ id }) => id);
+  // After a prelude, no startup is replayed. The servers started without bugs, and starting them
+  // again would erase the log that the prelude has given them.
+  const earliestStep = prelude ? 1 : 1 - cluster.peers;
 
   const isHarmless = ({ violations }: Snapshot): boolean =>
     !violations.some((one) => isSameHarm(one, harm));
@@ -168,7 +171,7 @@ export function findLapse(
    */
   function trySuspects(suspects: readonly string[], lapseStep: number): Guilt {
     const affordable = harm.step - Math.floor(budget / suspects.length);
-    const first = Math.min(lapseStep, Math.max(affordable, 1 - cluster.peers));
+    const first = Math.min(lapseStep, Math.max(affordable, earliestStep));
     const steps = range(first, harm.step + 1).map(getStepOrStart);
     const harmsWithout = (bugs: readonly string[]) => !isHarmless(replay(steps, bugs));
     const needed = suspects.filter((bug) => !harmsWithout([bug]));
@@ -245,7 +248,7 @@ export function findLapse(
     const steps: RecordedStep[] = [];
     const suspects = new Set<string>();
     let eventsLeft = budget;
-    for (let step = harm.step; step > -cluster.peers && eventsLeft-- > 0; step--) {
+    for (let step = harm.step; step >= earliestStep && eventsLeft-- > 0; step--) {
       const recorded = getStepOrStart(step);
       steps.unshift(recorded);
       const enabled = (recorded.before.world.broken ?? []).filter(isSuspect);
