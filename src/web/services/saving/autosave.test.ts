@@ -73,6 +73,19 @@ describe('a saved session', () => {
     expect(session.sharing.saving.getState().failure).toBeNull();
   });
 
+  test('is saved again after Undo of an action in the past that could not be stored', async () => {
+    const { session } = await openTestPage('view=sandbox');
+    for (const node of [1, 2, 3]) session.actions.perform({ type: 'crash', node }, '');
+    session.playback.seek(0);
+    const calls = [{ op: 'get', key: 'a', value: '', servers: [1], pauseMs: 1e10 }];
+    session.actions.perform({ type: 'call', node: 101, request: { type: 'workload', calls } }, '');
+    session.sharing.saveNow();
+    expect(session.sharing.saving.getState().failure).not.toBeNull();
+    session.actions.undo();
+    session.sharing.saveNow();
+    expect(session.sharing.saving.getState().failure).toBeNull();
+  });
+
   test('is not called too large if a value is what cannot be stored', async () => {
     const { session } = await openTestPage('view=sandbox');
     const calls = [{ op: 'get', key: 'a', value: '', servers: [1], pauseMs: 1e10 }];

@@ -1,10 +1,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { isSolved } from '#engine/scenario/exercise/attempt';
+import type { Run } from '#engine/scenario/run';
 import { isExercise, isOwnRun } from '#engine/scenario/runKinds';
 import { digestRun } from '#engine/scenario/sharing/digests';
 import type { EncodedLink, LinkError } from '#engine/scenario/sharing/link/codec';
 import { getDrawing } from '#engine/session/state/lookBack';
-import type { SessionState } from '#engine/session/state/state';
+import type { SnapshotId } from '#simulator/history';
 import { createDraftRecorder } from '../drafts/draftRecorder.ts';
 import type { TabStateStorage } from '../pageSession.ts';
 import { retryUnsavedTexts } from '../storage.ts';
@@ -98,6 +99,14 @@ export interface RunSaver {
   publish(): void;
 }
 
+/** A failure to encode a branch, with the branch's length and its last snapshot at that time. */
+interface FailedLink {
+  readonly run: Run;
+  readonly length: number;
+  readonly lastId: SnapshotId | undefined;
+  readonly link: LinkError;
+}
+
 interface RunSaverOptions {
   readonly page: Omit<PageStores, 'drafts'>;
   readonly environment: SavingEnvironment;
@@ -124,17 +133,17 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
   }));
   const recorder = createDraftRecorder(page, environment);
   /**
-   * The latest failure to encode the run as a link. Encoding is not tried again until the run gets
-   * shorter.
+   * The latest failure to encode the run as a link. Encoding is not tried again while the current
+   * branch still contains all the events that it had then.
    */
-  let failed: (Pick<SessionState, 'scenario' | 'length'> & { readonly link: LinkError }) | null =
-    null;
+  let failed: FailedLink | null = null;
 
   function encodeLink(): EncodedLink {
-    const { scenario, length } = store.getState();
-    if (failed?.scenario === scenario && length >= failed.length) return failed.link;
+    const { length } = store.getState();
+    const { run, idAt } = record.getCaptionedBranch();
+    if (failed?.run === run && idAt(failed.length) === failed.lastId) return failed.link;
     const link = options.encodeLink(tracker.isDraft());
-    failed = link.ok ? null : { scenario, length, link };
+    failed = link.ok ? null : { run, length, lastId: idAt(length), link };
     return link;
   }
 
