@@ -3,6 +3,7 @@ import { asText, says } from '#testing/captions.testkit';
 import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { getHoldUp } from '../../session/views/holdUp.ts';
 import { getLeaders } from '../../snapshot/requestOutlook.ts';
+import { canOnlySend, describeSendOnlyLeader } from './oneWayCuts.ts';
 
 /** Cuts the links from all other servers to one server, which is the leader if there is one. */
 function cutIncomingLinks(protocol, peers, clerks = 1) {
@@ -52,6 +53,21 @@ test('a proposer that can only send is not said to be cut off', () => {
   run.act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'A' } });
   run.goByPhase();
   expect(getHoldUp(run.state()).text).toBe('S1 can send to a majority, but cannot hear from one.');
+});
+
+test.each([
+  [{ replyLoss: 1 }, { canSend: true, preventsElection: true }],
+  [{ loss: 0.8 }, { canSend: true, preventsElection: false }],
+  [{ loss: 1 }, { canSend: false, preventsElection: false }],
+])('in a network with %j, nothing that is lost is said to arrive', (losses, expected) => {
+  const { run } = cutIncomingLinks('multi', 3);
+  run.act({ type: 'weather', weather: { ...run.state().snapshot.world.weather, ...losses } });
+  const { snapshot } = run.state();
+  const [leader] = getLeaders(snapshot.world);
+  expect({
+    canSend: canOnlySend(snapshot, leader),
+    preventsElection: describeSendOnlyLeader(snapshot, leader) !== null,
+  }).toEqual(expected);
 });
 
 test('a leader of PMMC that can only send is replaced, since its pongs need pings', () => {

@@ -13,7 +13,11 @@ import { getLeaders } from '../../snapshot/requestOutlook.ts';
 import { getTimeouts } from '../../snapshot/timeouts.ts';
 
 const canSend = ({ world }: Snapshot, from: Address, to: Address): boolean =>
-  from === to || (isUp(world, to) && !getNode(world, to).deaf && !isLinkCut(world.cuts, from, to));
+  from === to ||
+  (world.weather.loss < 1 &&
+    isUp(world, to) &&
+    !getNode(world, to).deaf &&
+    !isLinkCut(world.cuts, from, to));
 
 /** Whether the server's messages reach a majority, although too few answers get back to it. */
 export const canOnlySend = (snapshot: Snapshot, server: Address): boolean =>
@@ -40,7 +44,9 @@ export function describeSendOnlyLeader(snapshot: Snapshot, leader: Address): str
   const isHeard = world.nodes.every(
     ({ address, status }) => status !== 'up' || canSend(snapshot, leader, address),
   );
-  return sendsHeartbeats && isHeard && canOnlySend(snapshot, leader)
+  // On a lossy network, a follower will miss enough heartbeats to start an election.
+  const isReliable = world.weather.loss === 0;
+  return sendsHeartbeats && isHeard && isReliable && canOnlySend(snapshot, leader)
     ? `${formatAddress(leader)} cannot hear from a majority, but its heartbeats still arrive, so nobody starts an election`
     : null;
 }
