@@ -78,7 +78,7 @@ export interface ProposalView {
   readonly value: Value;
   /**
    * The ballot with which phase 1 reported the value; null for a new command or a no-op that fills
-   * a gap.
+   * a gap. It is always null in PMMC, whose leader does not keep that ballot.
    */
   readonly reported: Ballot | null;
   /** The servers that voted for it in the current ballot, in order of reply. */

@@ -1,4 +1,4 @@
-import { getAt, lastKey } from '#lib/intMap';
+import { lastKey } from '#lib/intMap';
 import { isSameBallot } from '../../shared/ballot.ts';
 import type {
   LeaderStatus,
@@ -94,7 +94,7 @@ function leadershipOf(
 }
 
 function proposalOf(
-  { commanders, leader }: PmmcServer,
+  { commanders }: PmmcServer,
   slot: number,
   { getVoters }: Server,
 ): ProposalView | null {
@@ -103,10 +103,9 @@ function proposalOf(
   const { value, ballot, waitfor, configuration } = commander;
   const votes = configuration.acceptors.filter((acceptor) => !waitfor.includes(acceptor));
   const voters = getVoters(slot, { ballot, value });
-  const wanted = leader && getAt(leader.context.proposals, slot);
   return {
     value,
-    reported: wanted?.asked ?? null,
+    reported: null,
     votes,
     invalidVotes: votes.filter((voter) => !voters.includes(voter)),
     majority: majoritySize(configuration.acceptors.length),
