@@ -157,7 +157,8 @@ function readArguments({ flags, textOperand }: CommandHelp, args: string[]): Arg
 
 function numberOf(text: string, flag: string, { min = 0, fractions }: NumberFlag): number {
   const typed = fractions ? parseDecimalNumber(text) : parseWholeNumber(text);
-  // A script may print a number with any count of decimals, such as 2.000000 or 1.500.
+  // A script may print a number with decimals that a form would reject, such as 2.000000 or 1.500.
+  // Where a whole number is needed, 2.000 still means 2000.
   const number = Number.isNaN(typed) && /^\d+\.\d+$/.test(text) ? Number(text) : typed;
   if (number >= min && (fractions || Number.isInteger(number))) return number;
   const expected = `expected a ${fractions ? '' : 'whole '}number from ${min}`;
