@@ -302,3 +302,13 @@ test('a lane names the holes on both sides of an instance that was decided among
   }
   expect(run.model('messages').spans.map(({ label }) => label)).toContain('holes in 0–4, 6–9');
 });
+
+test('a lane does not count its holes if it has looked at only some of them', () => {
+  const run = openRun({ clerks: 0 });
+  for (const seq of [2000, 1500, 1700]) {
+    run.act({ type: 'call', node: 1, request: { type: 'start', seq, value: `v${seq}` } });
+    run.goByPhase();
+  }
+  const labels = run.model('messages').spans.flatMap(({ label }) => label || []);
+  expect(labels).toEqual([expect.stringMatching(/^holes in 0–\d+$/)]);
+});
