@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
+import { cpSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCli, runCliJson } from '#testing/cli/runCli.testkit';
@@ -18,6 +18,15 @@ test.each([['scenario'], ['explore'], ['linearizable'], ['grade', EXERCISE]])(
     );
   },
 );
+
+test('a wildcard matches a link to a folder, as it does in a shell', () => {
+  const folder = writeFolder({ 'a/1.txt': '' });
+  // On Windows, a junction needs no special rights.
+  for (const link of ['b', 'c']) symlinkSync(join(folder, 'a'), join(folder, link), 'junction');
+  expect(expandWildcards([join(folder, '*', '*.txt')])).toEqual(
+    ['a', 'b', 'c'].map((name) => join(folder, name, '1.txt')),
+  );
+});
 
 test.each(['[ab]', '{a,b}', '+(a)', '!a', '#a'])('%s in a pattern is part of a name', (name) => {
   const folder = writeFolder({
