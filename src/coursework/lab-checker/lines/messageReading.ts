@@ -12,8 +12,9 @@ import type { MessageContent } from './messageFields.ts';
 import { isPrintedNull } from './printedEntries.ts';
 
 /**
- * Describes how a printed message was interpreted, including the user's name mappings that applied.
- * It is used later to decide whether that interpretation can be trusted for the run.
+ * Records how the checker understood one message in a student's log. The student can tell the checker
+ * what their own class and field names mean, and this records which of those mappings were used. The
+ * checker reads it later to detect a mapping that does not fit the log.
  */
 export interface MessageReading {
   readonly className: string;

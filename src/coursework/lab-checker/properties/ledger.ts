@@ -62,7 +62,10 @@ export interface BallotRecord {
   readonly asked: Set<Value>;
   /** For each value, the acceptors that voted for it and the line of each vote. */
   readonly votes: Map<Value, Map<Address, number>>;
-  /** Votes logged without a value before the ballot's value was known. */
+  /**
+   * The acceptors whose vote in this ballot was logged without its value, each with the vote's line.
+   * They wait here until another line shows which value the ballot carries.
+   */
   readonly votesWithoutValue: Map<Address, number>;
   readonly chosen: Set<Value>;
 }

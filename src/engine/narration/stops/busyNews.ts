@@ -62,10 +62,10 @@ export function findNews(part: MilestonePart, catchUps: readonly CatchUp[]): New
 }
 
 /**
- * Classifies an event outside of any recovery from a fault, to decide whether it gets a caption
- * while the *Keep sending* switch is on. Returns null if the event is routine. Most retries, holes
- * and adoptions count as routine here, because competing clients and a lossy network cause them all
- * the time.
+ * Returns why an event deserves a caption while clients are sending requests without pause, or null
+ * if it deserves none. Unlike `findNews`, it is for times when the cluster is not recovering from a
+ * fault that the user caused. It therefore ignores most retries, gaps in the log and adopted values,
+ * which competing clients and a lossy network cause all the time.
  */
 export function findLateNews(part: MilestonePart, catchUps: readonly CatchUp[]): News | null {
   const { kind, step, fold } = part;

@@ -90,9 +90,9 @@ function playToRest(branch: Branch): void {
 }
 
 /**
- * Returns the snapshot at which a puzzle's run will become idle, or null if the branch has already
- * got there. A branch may stop short of that point if the user added a fault while the *Details*
- * panel was open.
+ * Simulates a puzzle's run ahead until the cluster is idle, and returns the snapshot at that point.
+ * Returns null if the run's recorded events already reach it. They usually do, unless the user added
+ * a fault while the *Details* panel was open.
  */
 export function findComingRest(record: CurrentBranchReader, length: number): Snapshot | null {
   if (length >= MAX_EVENTS) return null;

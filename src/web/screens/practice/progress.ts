@@ -137,8 +137,9 @@ export const resetScore = (kind: ProblemKind): Progress =>
   });
 
 /**
- * Returns the results that *Undo starting over* would restore for a kind of problem. There are none
- * once the student has answered again, because the new answer may repeat an erased one.
+ * Returns the results that the student erased by starting over with one kind of problem, so that
+ * *Undo starting over* can restore them. Returns undefined if the student has answered a problem of
+ * that kind since then, because restoring them could count the same problem twice.
  */
 export const findErasedResults = (progress: Progress, kind: ProblemKind): Results | undefined =>
   progress.scores[kind] ? undefined : progress.erased[kind];

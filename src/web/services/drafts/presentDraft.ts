@@ -2,9 +2,9 @@ import { createSavedRunPlace, type PageStores, type Place } from '../url/place.t
 import { showsRun } from '../url/urlOptions.ts';
 
 /**
- * Keeps the open draft in the right form for the current screen. The presentation plays the draft's
- * generated file, whereas the sandbox and the editor show the editable draft. After this call, each
- * change of screen opens the other form at the same event if necessary.
+ * Reopens the lesson that the user is writing (the draft) whenever they start or stop presenting it.
+ * The presentation needs the finished lesson file that is generated from the draft, whereas the
+ * sandbox and the editor need the draft itself. The run stays at the same event.
  */
 export function followViewWithDraft(
   { session, layout, drafts, tracker }: PageStores,

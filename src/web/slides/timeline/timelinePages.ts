@@ -75,7 +75,8 @@ interface Member {
    */
   readonly model: TimelineModel;
   /**
-   * The earliest event that this slide needs to show. The shared layout must begin at or before it.
+   * The earliest event that this slide needs to show. Consecutive slides can share one layout of the
+   * timeline, but only if that layout begins at or before this event.
    */
   readonly neededStep: number;
   /**

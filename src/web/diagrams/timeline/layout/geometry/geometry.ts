@@ -78,11 +78,11 @@ const NAME_MARGIN = { narrow: 0.8, wide: 1.1 };
 const MAX_TEXT_SCALE = { presentation: 1.25, compact: 1.6 };
 
 /**
- * Computes the timeline's font size in px, and the widths of its name column and its drawing area
- * in em.
- * @param box the available size in px, with the smallest allowed font size as `em`
- * @param pictureWidth the width of the timeline and the log together, in em. It keeps the servers'
- *   badges the same size when the log grows.
+ * Computes the timeline's font size in px. It also divides the timeline's width, in em, between the
+ * column of server names on the left and the area in which the messages are drawn.
+ * @param box the available width and height in px. Its field `em` is the smallest allowed font size.
+ * @param pictureWidth the width of the timeline and the log together, in em. If it is given, the
+ *   name column's margin depends on it, so that the column does not change when the log grows.
  */
 export function measurePlot(
   box: Size & { readonly em: number },
