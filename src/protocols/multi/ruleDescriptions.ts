@@ -2,7 +2,7 @@ import type { Address } from '#simulator/address';
 import { compareBallots, formatBallot, isSameBallot } from '../shared/ballot.ts';
 import { type PhraseOrString, phrase } from '../shared/phrase.ts';
 import {
-  explainDeed,
+  explainAction,
   formatAnyServer,
   formatList,
   formatMajority,
@@ -45,7 +45,7 @@ const voteFor: SentenceFor<'acceptor.vote'> = (because, me) => {
   if (stored !== value)
     return phrase`${me} replies that it accepts ${vote}, but keeps ${nameValue(stored)}.`;
   const what = phrase`${me} accepts ${vote}`;
-  if (!earlier) return explainDeed(because, what, phrase`: that is the ballot it promised`);
+  if (!earlier) return explainAction(because, what, phrase`: that is the ballot it promised`);
   if (isSameBallot(earlier.ballot, ballot)) return phrase`${what} again, which changes nothing.`;
   const instead =
     earlier.value === value ? 'as it did at' : phrase`replacing ${nameValue(earlier.value)} at`;
@@ -169,7 +169,7 @@ const noteExecuted: SentenceFor<'leader.noteExecuted'> = (because, me) => {
   const { from, executed, bound, cleared } = because;
   const what = phrase`${me} learns that ${formatServer(from)} has applied ${upTo(executed)}`;
   return bound > cleared
-    ? explainDeed(because, what, phrase`: now every server has applied ${upTo(bound)}`)
+    ? explainAction(because, what, phrase`: now every server has applied ${upTo(bound)}`)
     : phrase`${what}.`;
 };
 
@@ -196,7 +196,7 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
     phrase`${me} ignores an accept for slot ${slot}: everything up to slot ${cleared} is garbage-collected.`,
 
   'leader.miss': (because, me) =>
-    explainDeed(
+    explainAction(
       because,
       phrase`${me} has not heard from ${silentLeader(because.leader, me)} since ${because.isRestarted ? 'it restarted its check timer' : 'the last check'}`,
       `. After one more silent check, ${me} starts an election`,
@@ -221,7 +221,7 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
   'leader.lead': lead,
   'leader.adopt': adoptValue,
   'leader.fillGap': (because, me) =>
-    explainDeed(
+    explainAction(
       because,
       phrase`${me} proposes ${nameNewValue(because.value)} in slot ${because.slot}`,
       phrase`: its majority reports no accepted value there, and nothing after a hole can be applied`,
@@ -252,7 +252,7 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
     phrase`${me} merges the log that ${formatServer(from)} attached, and learns what is decided in slot ${first}${count > 1 ? ` and ${pluralize(count - 1, 'later slot')}` : ''}.`,
   'learner.decide': learn,
   'learner.execute': ({ first, last, ...context }, me) =>
-    explainDeed(
+    explainAction(
       context,
       phrase`${me} applies ${formatSlotRange(first, last)}`,
       phrase`: everything up to there is decided`,
@@ -265,7 +265,7 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
     phrase`${me} lacks slot ${slot}, which ${formatServer(from)} has garbage-collected: unless another server still has it, ${me} can never catch up without a snapshot.`,
 
   'log.clear': ({ first, last, ...context }, me) =>
-    explainDeed(
+    explainAction(
       context,
       phrase`${me} garbage-collects ${formatSlotRange(first, last)}`,
       phrase`: every server has applied ${itOrThem(first, last)}`,

@@ -4,7 +4,7 @@ import { type PhraseOrString, phrase } from '../shared/phrase.ts';
 import type { Tally } from '../shared/ruleFacts.ts';
 import {
   type ContextFacts,
-  explainDeed,
+  explainAction,
   formatAnyServer,
   formatMajority,
   formatPossessive,
@@ -82,7 +82,7 @@ const acceptPvalue: SentenceFor<'acceptor.acceptPvalue'> = (because, me) => {
   if (isSecondValue)
     return phrase`${me}’s acceptor replies that it accepts ${vote}, but keeps ${nameValue(earlier.value)}.`;
   const what = phrase`${me}’s acceptor accepts ${vote}`;
-  if (!earlier) return explainDeed(because, what, phrase`: that is the ballot it promised`);
+  if (!earlier) return explainAction(because, what, phrase`: that is the ballot it promised`);
   if (isSameBallot(earlier.ballot, ballot)) return phrase`${what} again, which changes nothing.`;
   const instead =
     earlier.value === value ? 'as it did at' : phrase`replacing ${nameValue(earlier.value)} at`;
@@ -146,7 +146,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'replica.hole': ({ hole, last }, me) =>
     phrase`${me}’s replica must not apply slot ${last} yet: it does not know what is decided in slot ${hole}.`,
   'replica.perform': ({ slot, value, ...context }, me) =>
-    explainDeed(
+    explainAction(
       context,
       phrase`${me}’s replica applies slot ${slot}, ${nameValue(value)}`,
       phrase`: every earlier slot is applied`,
@@ -158,7 +158,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'replica.askAgain': ({ slot, value }, me) =>
     phrase`${me}’s replica still has no decision for slot ${slot}, so it proposes ${nameNewValue(value)} there.`,
   'replica.readLocally': (because, me) =>
-    explainDeed(
+    explainAction(
       because,
       `${me}’s replica answers a read locally`,
       phrase`: it holds the lease, and has applied every slot that had a vote when it requested the lease`,
@@ -170,13 +170,13 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
 
   'leader.sendScouts': sendScouts,
   'leader.active': (because, me) =>
-    explainDeed(
+    explainAction(
       because,
       `${me}’s leader is active`,
       phrase`: its scout reports that a majority of the acceptors has promised ${formatBallot(because.ballot)}`,
     ),
   'leader.ignoreAdopted': (because, me) =>
-    explainDeed(
+    explainAction(
       because,
       `${me}’s leader ignores a second report`,
       phrase` that a majority promised ${formatBallot(because.ballot)}: within one ballot, a leader must not change what it proposes`,
@@ -240,7 +240,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'acceptor.refuseCleared': ({ slot, cleared }, me) =>
     phrase`${me}’s acceptor rejects an accept for slot ${slot}: everything up to slot ${cleared} is decided and garbage-collected.`,
   'acceptor.clearLog': ({ first, last, ...context }, me) =>
-    explainDeed(
+    explainAction(
       context,
       phrase`${me} garbage-collects the proposals and accepted values of ${formatSlotRange(first, last)}`,
       phrase`: enough replicas have applied that much to help the others catch up`,

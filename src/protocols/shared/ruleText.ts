@@ -90,7 +90,7 @@ export function formatSlotRange(first: number, last: number): string {
  * A sentence on what a server does, which ends with the correct rule's reason unless a bug is
  * enabled. The reason begins with its own punctuation, as in ": every server has applied it".
  */
-export const explainDeed = (
+export const explainAction = (
   { hasBug }: ContextFacts,
   deed: PhraseOrString,
   reason: PhraseOrString,

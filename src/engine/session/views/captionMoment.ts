@@ -30,7 +30,7 @@ export interface CaptionMoment {
 export type CaptionRow = (moment: CaptionMoment) => Outcome | null;
 
 /** Returns the index of the event that the caption is about. */
-export function getToldStep({ state, isStepped }: CaptionMoment): number {
+export function getCaptionedStep({ state, isStepped }: CaptionMoment): number {
   const { captionTopic, eventIndex, records } = state;
   if (typeof captionTopic === 'object') return captionTopic.eventIndex;
   return isStepped ? eventIndex : findLastChange(records, eventIndex);

@@ -14,7 +14,7 @@ import { getAnswerEvidence } from '../../narration/facts/focus/outcomeEvidence.t
 import { getOutcomeScope, type OutcomeScope } from '../../narration/facts/focus/outcomeScope.ts';
 import { isInProgress, isLongCatchUp, listCatchUps } from '../../narration/facts/slots/catchUps.ts';
 import { describeHarm } from '../../narration/sentences/describeHarm.ts';
-import { describeOutcome, hasRoomFor, type Outcome } from '../../narration/sentences/outcome.ts';
+import { describeOutcome, fitsWordLimit, type Outcome } from '../../narration/sentences/outcome.ts';
 import { describeBallotReuse } from '../../narration/sentences/outcomes/answers.ts';
 import { describeMinGoal } from '../../narration/sentences/outcomes/minGoal.ts';
 import { describeLostDisk } from '../../narration/sentences/outcomes/recoveries.ts';
@@ -209,5 +209,5 @@ function describePlainResult(scope: OutcomeScope, records: CurrentBranchReader):
   if (!result) return null;
   const reuse = describeBallotReuse(scope);
   const evidence = hasEnded ? getAnswerEvidence(request) : { server: election?.server ?? null };
-  return cite(reuse && hasRoomFor(result, reuse) ? `${result} ${reuse}.` : result, evidence);
+  return cite(reuse && fitsWordLimit(result, reuse) ? `${result} ${reuse}.` : result, evidence);
 }

@@ -3,7 +3,7 @@ import type { Branch, BranchStep } from '../../../history/branch.ts';
 import { getStep } from '../../../history/visibleChanges.ts';
 import type { Milestone, MilestoneFinder } from '../../../narration/stops/milestones.ts';
 import {
-  fallTogether,
+  areSimultaneous,
   hasPart,
   isMilestone,
   resumeMilestones,
@@ -113,7 +113,7 @@ export function createMilestonePacer(getBranch: () => Branch, legs: LegPlayer): 
       const step = getStep(getBranch());
       const next = getBranch().upcoming();
       if (step) steps.push(step);
-      if (step && next && fallTogether(step, next)) return null;
+      if (step && next && areSimultaneous(step, next)) return null;
       const found = find(steps.splice(0));
       if (isMilestone(found) && !continuesRoutine(found)) {
         latest = toTopic(found);

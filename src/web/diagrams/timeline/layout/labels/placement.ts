@@ -194,7 +194,7 @@ export function overlapsAny(own: Box, labels: readonly PlacedLabel[]): boolean {
 }
 
 /** Whether a label overlaps no lane and no arrow, and so needs no background. */
-export function liesOnNothing(
+export function needsNoBackground(
   box: Box,
   { arrows, lanes }: { readonly arrows: readonly PlacedArrow[]; readonly lanes: LaneLayout },
 ): boolean {
