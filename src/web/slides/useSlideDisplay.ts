@@ -23,9 +23,12 @@ export function useSlideOptions(): SlideOptions {
   const scenario = useSession((state) => state.scenario);
   const slide = useSession(({ lesson }) => lesson.leftAtSlide ?? lesson.slide);
   const question = useSession(({ lesson }) => lesson.question);
+  const hasWhatIfViolation = useSession(
+    ({ lesson, snapshot }) => lesson.leftAtEvent !== null && snapshot.violations.length > 0,
+  );
   return useMemo(
-    () => resolveSlideOptions(scenario, { slide, question }),
-    [scenario, slide, question],
+    () => resolveSlideOptions(scenario, { slide, question, hasWhatIfViolation }),
+    [scenario, slide, question, hasWhatIfViolation],
   );
 }
 

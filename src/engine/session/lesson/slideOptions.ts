@@ -103,6 +103,11 @@ export interface SlideStop {
   /** The index of the slide, or -1 before the first slide. */
   readonly slide: number;
   readonly question?: QuizQuestion | null;
+  /**
+   * Whether a what-if from this slide has reached a violation. The run's bug is then named even if
+   * the lesson has not introduced it yet, or the user's fault would seem to break correct Paxos.
+   */
+  readonly hasWhatIfViolation?: boolean;
 }
 
 /**
@@ -113,7 +118,7 @@ export interface SlideStop {
  */
 export function resolveSlideOptions(
   scenario: Scenario,
-  { slide, question = null }: SlideStop,
+  { slide, question = null, hasWhatIfViolation = false }: SlideStop,
   outline: RunOutline = getRunOutline(scenario),
 ): SlideOptions {
   const slides = getSlides(scenario);
@@ -159,7 +164,7 @@ export function resolveSlideOptions(
     chosenSlots: hidesChosen ? (pointedChosen ?? []) : 'all',
     showsReports: !hides('reports'),
     showsAcceptors: !hides('acceptors'),
-    showsBug: isBugIntroduced && !hides('bug'),
+    showsBug: (isBugIntroduced || hasWhatIfViolation) && !hides('bug'),
     showsViolation: !hides('violation'),
     logParts,
     introducedParts: namedParts.length > 0 ? getNamedParts(stopsSoFar) : logParts,
