@@ -70,7 +70,10 @@ export const getAdoptedBallot = (because: RuleFacts): Ballot | null =>
  */
 export function findAdoptions(recent: RecentEvents, since: number): readonly Adoption[] {
   const { records, messages } = recent;
-  const all = ofCategory(messages, 'accept').filter(({ sentEventIndex }) => sentEventIndex > since);
+  // A resent accept adopts nothing, and reading an event's record may mean replaying the run.
+  const all = ofCategory(messages, 'accept').filter(
+    ({ sentEventIndex, view }) => sentEventIndex > since && view.routine !== 'retry',
+  );
   return [...new Set(all.map(({ sentEventIndex }) => sentEventIndex))].flatMap((eventIndex) =>
     (records.recordAt(eventIndex)?.explanations ?? []).flatMap(({ because }): Adoption | [] => {
       const earlier = getAdoptedBallot(because);
