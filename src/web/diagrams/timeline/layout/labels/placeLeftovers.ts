@@ -40,9 +40,11 @@ export function listForms(request: LabelRequest, lanes: LaneLayout): readonly La
   const values = parts.filter((part) => part.kind === 'value');
   const reportsVotes = arrow.category === 'promise' && values.length > 0;
   const withOnlyValues = reportsVotes ? [[[...parts.slice(0, 1), { text: 'has' }, ...values]]] : [];
-  return [rows, [parts], ...withoutValue, ...withOnlyValues].map((lines) =>
+  const forms = [rows, [parts], ...withoutValue, ...withOnlyValues].map((lines) =>
     getArrowRequest(arrow, lines, lanes, 'narrow'),
   );
+  // A short label is the same in several versions, and needs to be tried only once.
+  return [...new Map(forms.map((form) => [JSON.stringify(form.rows), form])).values()];
 }
 
 /**
@@ -125,8 +127,8 @@ function findNearby(
   for (const [form, [dx, dy]] of cross(forms, isAtDot ? NOTE_SHIFTS : SHIFTS)) {
     const boxes = form
       .getCandidates(xOf)
-      .map((box) => ({ ...box, x: box.x + dx, y: box.y + dy }))
-      .filter(({ y, height }) => lanes.ys.every((laneY) => laneY <= y || laneY >= y + height));
+      .filter(({ y, height }) => lanes.ys.every((at) => at <= y + dy || at >= y + dy + height))
+      .map((box) => ({ ...box, x: box.x + dx, y: box.y + dy }));
     const position = findPosition({ ...form, getCandidates: () => boxes }, xOf, area, limit);
     if (position) return { ...position, request: form };
   }

@@ -231,8 +231,20 @@ function getRivals(
   arrows: readonly PlacedArrow[],
 ): readonly PlacedArrow[] {
   if (kind !== 'arrow' || !own) return [];
-  const text = getText(own.lines);
-  return arrows.filter(({ arrow }) => getText(arrow.lines) !== text);
+  const text = getArrowText(own);
+  return arrows.filter(({ arrow }) => getArrowText(arrow) !== text);
+}
+
+const ARROW_TEXTS = new WeakMap<TimelineArrow, string>();
+
+/** Returns the text of an arrow's label. It is cached, because each search compares every arrow's. */
+function getArrowText(arrow: TimelineArrow): string {
+  let text = ARROW_TEXTS.get(arrow);
+  if (text === undefined) {
+    text = getText(arrow.lines);
+    ARROW_TEXTS.set(arrow, text);
+  }
+  return text;
 }
 
 /** The arrows near a label, sorted by whether the label describes them. */
