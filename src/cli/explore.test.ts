@@ -79,7 +79,7 @@ describe('npm run explore', () => {
       asIfRight: true,
     });
     const { lines } = await explore(file('alone'), '--timeouts', '0');
-    expect(lines[0]).toMatch(/what is wrong made no difference: no proof$/);
+    expect(lines[0]).toMatch(/the bug made no difference: no proof$/);
     const cutShort = await explore(file('alone'), '--timeouts', '0', '--states', '3');
     expect(cutShort.lines[0]).toContain('the search stopped before it triggered the bug');
   });

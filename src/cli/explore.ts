@@ -222,7 +222,7 @@ function formatInconclusiveNote({ verdict, transitions, asIfRight, tryFrom }: Re
   const untriggered =
     verdict === 'bounded'
       ? 'the search stopped before it triggered the bug'
-      : 'what is wrong made no difference';
+      : 'the bug made no difference';
   const why = isStill ? 'nothing can happen from there' : untriggered;
   return `  ${why}: no proof${tryFrom === undefined ? '' : `; try --from ${tryFrom}`}`;
 }
