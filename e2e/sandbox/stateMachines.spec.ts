@@ -6,19 +6,19 @@ import { Paxoscope } from '../support/paxoscope.ts';
 import { expect, test } from '../support/test.ts';
 
 const PROTOCOLS = [
-  ['basic Paxos', ['Proposer', 'Acceptor', 'Learner', 'Replica']],
-  ['Multi-Paxos', ['Leader', 'Acceptor', 'Learner']],
-  ['PMMC', ['Replica', 'Leader', 'Scout', 'Commander', 'Acceptor']],
+  ['basic', 'basic Paxos', ['Proposer', 'Acceptor', 'Learner', 'Replica']],
+  ['multi', 'Multi-Paxos', ['Leader', 'Acceptor', 'Learner']],
+  ['pmmc', 'PMMC', ['Replica', 'Leader', 'Scout', 'Commander', 'Acceptor']],
 ] as const;
 
 /** Opens the sandbox with the clock stopped, just after a Put was sent. */
-async function openWithPut(page: Page, protocol = 0, view = 'bench'): Promise<Paxoscope> {
+async function openWithPut(page: Page, protocol = 'basic', view = 'bench'): Promise<Paxoscope> {
   const scope = new Paxoscope(page);
   await page.clock.install();
   await page.goto('./#view=sandbox');
   if (view === 'bench') await scope.withControls(() => scope.openDetails());
-  if (protocol > 0)
-    await page.getByRole('combobox', { name: 'Protocol' }).selectOption({ index: protocol });
+  if (protocol !== 'basic')
+    await page.getByRole('combobox', { name: 'Protocol' }).selectOption(protocol);
   await expect(scope.button('Put')).toBeVisible();
   await scope.stopClock();
   await scope.button('Put').click();
@@ -47,11 +47,11 @@ async function expectAxeToFindNothing(page: Page, selector: string): Promise<voi
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-for (const [index, [name, roles]] of PROTOCOLS.entries()) {
+for (const [protocol, name, roles] of PROTOCOLS) {
   test(`every chart of ${name} is unclipped in the Inspector, and its labels are apart`, async ({
     page,
   }) => {
-    const scope = await openWithPut(page, index);
+    const scope = await openWithPut(page, protocol);
     const inspector = scope.panel('Inspector');
     await roleChoice(page).selectOption('Acceptor');
     await scope.button('Statechart').click();
@@ -106,7 +106,7 @@ test('the Inspector keeps the chosen role while stepping and when maximized', as
 
 test('on a phone, the states fit the width, and the chart opens in a dialog', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  const scope = await openWithPut(page, 0, 'sandbox');
+  const scope = await openWithPut(page, 'basic', 'sandbox');
   const strip = scope.panel('State machines');
   await strip.scrollIntoViewIfNeeded();
   await expectWhollyVisible(strip.getByRole('listitem'));
@@ -118,7 +118,7 @@ test('on a phone, the states fit the width, and the chart opens in a dialog', as
 test('without Details, the strip follows the server that acts until one is chosen', {
   tag: '@ci',
 }, async ({ page }) => {
-  const scope = await openWithPut(page, 0, 'sandbox');
+  const scope = await openWithPut(page, 'basic', 'sandbox');
   const strip = scope.panel('State machines');
   const current = strip.locator('[aria-current]');
   await scope.stepUntil(/^S2/);
@@ -138,7 +138,7 @@ const chart = (page: Page, name: string): Locator =>
   page.getByRole('group', { name: `Statechart of the ${name}` });
 
 test('on a laptop, a role’s chart opens in the row and follows the run', async ({ page }) => {
-  const scope = await openWithPut(page, 0, 'sandbox');
+  const scope = await openWithPut(page, 'basic', 'sandbox');
   await scope.step();
   await scope.button('Proposer').click();
   await expectWhollyVisible(chart(page, 'proposer, now preparing'));
@@ -167,7 +167,7 @@ test('on a laptop, a role’s chart opens in the row and follows the run', async
 
 test('a large window starts with the row, and opens all charts that fit', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
-  const scope = await openWithPut(page, 0, 'sandbox');
+  const scope = await openWithPut(page, 'basic', 'sandbox');
   const charts = chart(page, '');
   await expect(charts).toHaveCount(0);
   await scope.button('Acceptor').click();
@@ -185,7 +185,7 @@ test('a large window starts with the row, and opens all charts that fit', async 
 test('the keyboard keeps its place when a chart opens and folds, and reaches its transitions', async ({
   page,
 }) => {
-  const scope = await openWithPut(page, 0, 'sandbox');
+  const scope = await openWithPut(page, 'basic', 'sandbox');
   await page.keyboard.press('Tab');
   await scope.button('Acceptor').press('Enter');
   await expect(chart(page, 'acceptor')).toBeVisible();
@@ -200,7 +200,7 @@ test('the keyboard keeps its place when a chart opens and folds, and reaches its
 });
 
 test('a chart that has no room in the row opens in the Inspector', async ({ page }) => {
-  const scope = await openWithPut(page, 0, 'sandbox');
+  const scope = await openWithPut(page, 'basic', 'sandbox');
   await scope.select('Servers', '7');
   await scope.button('Acceptor').click();
   await expect(scope.panel('Inspector').locator(chart(page, 'acceptor'))).toBeVisible();
@@ -213,7 +213,7 @@ for (const [width, height] of [
   [1920, 1080],
   [2560, 1440],
 ])
-  for (const [protocol, [name]] of PROTOCOLS.entries())
+  for (const [protocol, name] of PROTOCOLS)
     test(`at ${width}×${height}, Put and Play hold still for the charts of ${name}, and from 1440 for Details`, async ({
       page,
     }) => {
@@ -241,7 +241,7 @@ for (const [width, height] of [
 
 test('in PMMC the strip shows the roles that just acted', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const scope = await openWithPut(page, 2, 'sandbox');
+  const scope = await openWithPut(page, 'pmmc', 'sandbox');
   const strip = scope.panel('State machines');
   const acted = new Set<string>();
   while (!says.answered().test(await scope.narration.textContent())) {
