@@ -131,8 +131,9 @@ test.describe('at rest', () => {
         [1460, 650, protocol === 'multi' ? 5 : 6],
         [1920, 1080, { basic: 6, multi: 5, pmmc: 3 }[protocol]],
         [1024, 768, protocol === 'pmmc' ? 2 : 3],
-        // A second cell would leave the chips too little.
-        [390, 664, protocol === 'pmmc' ? 1 : 2],
+        // On a phone, each server's Min has a column. In Multi-Paxos, its heading is so wide that
+        // it takes the second cell's place. In PMMC, a second cell would leave the chips too little.
+        [390, 664, protocol === 'basic' ? 2 : 1],
       ]) {
         await page.setViewportSize({ width, height });
         await expect(async () => {
@@ -265,7 +266,9 @@ test.describe('at rest', () => {
     );
     await expect(page.locator('.log-strip')).toHaveCount(0);
     await page.getByRole('button', { name: /earlier instances$/ }).press('Enter');
-    await expect(scope.cell(/^S1, instances 0 to \d+: \d+ forgotten$/)).toBeVisible();
+    await expect(
+      scope.cell(/^S1, instances 0 to 10: 11 forgotten; 1 kept in the whole log$/),
+    ).toBeVisible();
     await expect(scope.button('Newest')).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(page.locator('.log-strip')).toHaveCount(0);
