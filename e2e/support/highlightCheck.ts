@@ -132,7 +132,8 @@ function highlightedIn(page: Page, target: Pointed): Locator {
   if (message) {
     const { kind = '\\S+', from = '\\w+', to = '\\w+' } = message;
     const names = `${kind}|${MESSAGE_NAME_PATTERNS[kind] ?? kind}`;
-    const name = new RegExp(`^(${names})\\b.*\\b${from} to ${to}\\b`, 'i');
+    // An arrow's name begins with its visible label, if that differs from the message's name.
+    const name = new RegExp(`(^|: )(${names})\\b.*\\b${from} to ${to}\\b`, 'i');
     const timeline = page.getByRole('region', { name: 'Timeline' });
     const arrow = timeline.getByLabel(name).and(page.locator('[data-emphasized]'));
     // In a column, one mark on the acceptor's lane stands for a request and its reply.
