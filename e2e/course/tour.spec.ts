@@ -220,9 +220,9 @@ test('on a phone, a label stays between the lanes of its arrow', async ({ page }
   await page.setViewportSize({ width: PHONE_WIDTH, height: 664 });
   for (const [words, name] of [
     ['S3 missed that', /^accept 2.S3/],
-    ['S3 must adopt', /^promise 2.S3/],
-    ['none has a vote to report', /^promise 1.S1, S3/],
-    ['reports its latest vote', /^promise 2.S3/],
+    ['S3 must adopt', /: promise 2.S3/],
+    ['none has a vote to report', /: promise 1.S1, S3/],
+    ['reports its latest vote', /: promise 2.S3/],
   ] as const) {
     await openSlide(page, words);
     await expectLabelBetweenLanes(page, name);
@@ -232,7 +232,7 @@ test('on a phone, a label stays between the lanes of its arrow', async ({ page }
   await page.getByRole('button', { name: /^B a=x$/ }).click();
   await next(page);
   await expect(caption(page)).toContainText('S3 must adopt');
-  await expectLabelBetweenLanes(page, /^promise 2.S3/);
+  await expectLabelBetweenLanes(page, /: promise 2.S3/);
   await expectLabelBetweenLanes(page, /^accept 2.S3/);
 });
 
