@@ -39,12 +39,14 @@ test('on the first slide, a click on S3 followed by Next ends with apple decided
 test('a what-if that ends in a violation names a bug that the lesson has not introduced yet', async ({
   page,
 }) => {
-  await page.goto('./#view=stage&scenario=course/03-highest-ballot&slide=2');
-  const idea = page.getByRole('main').getByText('Trying an idea');
+  await page.goto('./#view=stage&scenario=course/03-highest-ballot&slide=3');
+  const idea = page.locator('.slide-status [data-idea]');
   await crash(page, 'S2');
   await expect(idea).toHaveCount(0);
   await nextUntil(page, 'Safety violated');
   await expect(idea).toBeVisible();
+  await expect(idea).toContainText('lowest');
+  await expect(caption(page)).toContainText('What if S2 crashes?');
   await page.getByRole('button', { name: 'Back to the lesson' }).click();
   await expect(idea).toHaveCount(0);
 });
