@@ -15,6 +15,8 @@ export async function countCalls(
   try {
     await inspector.post('Profiler.enable');
     await inspector.post('Profiler.startPreciseCoverage', { callCount: true });
+    // Taking the counts resets them, so that no call from before `work` is included.
+    await inspector.post('Profiler.takePreciseCoverage');
     work();
     const { result } = await inspector.post('Profiler.takePreciseCoverage');
     const count = result

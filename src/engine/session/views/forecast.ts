@@ -105,7 +105,7 @@ function* readAhead(record: CurrentBranchReader, start: RunSource): Generator<Br
  * Returns the points around the cursor at which *Next phase* pauses, and the events after the
  * cursor that had to be simulated to find the last of them.
  */
-function lookAhead(
+function findStopsAhead(
   record: CurrentBranchReader,
   start: RunSource,
 ): { readonly stops: readonly Stop[]; readonly steps: BranchStep[] } {
@@ -134,7 +134,7 @@ function lookAhead(
 
 function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
   const { run } = record.getCurrentRun();
-  const { stops, steps } = lookAhead(record, start);
+  const { stops, steps } = findStopsAhead(record, start);
   const rest = stops.findLast((stop) => isStopToPlay(stop, start.eventIndex));
   const length = rest ? rest.step.eventIndex - start.eventIndex : 0;
   if (length > MAX_STEPS_TO_REST) return { start, steps, forecast: null };
