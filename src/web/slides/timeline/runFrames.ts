@@ -22,7 +22,9 @@ export interface Frame {
   readonly highlight: SlideHighlight | null;
 }
 
-export type ScriptedFrame = Frame & Required<SlideStop>;
+type ScriptedStop = Required<Pick<SlideStop, 'slide' | 'question'>>;
+
+export type ScriptedFrame = Frame & ScriptedStop;
 
 /**
  * Returns the timeline inputs for each slide and question of a scenario, in order. The list is
@@ -32,7 +34,7 @@ export function getRunFrames(scenario: Scenario, vocabulary: VocabularyName): Sc
   const branch = getScriptedRun(scenario);
   if (!branch) return [];
   const { trace, slides, slideEventIndexes, questions, questionEventIndexes } = branch;
-  const createFrame = (stop: Required<SlideStop>, eventIndex: number): ScriptedFrame => {
+  const createFrame = (stop: ScriptedStop, eventIndex: number): ScriptedFrame => {
     const options = resolveSlideOptions(scenario, stop);
     const snapshot = branch.snapshotAt(eventIndex) as Snapshot;
     // After the slide's own event, its highlights may no longer apply.
