@@ -23,6 +23,7 @@ const fromBe003277 = (name: string): string => `fixtures/releases/be003277/comma
 const from5e47252b = (name: string): string => `fixtures/releases/5e47252b/commands/${name}`;
 const from6a6f8582 = (name: string): string => `fixtures/releases/6a6f8582/commands/${name}`;
 const from9ee29b9d = (name: string): string => `fixtures/releases/9ee29b9d/commands/${name}`;
+const from463f7b68 = (name: string): string => `fixtures/releases/463f7b68/commands/${name}`;
 const from3766786a = (name: string): string => `fixtures/releases/3766786a/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
@@ -170,6 +171,12 @@ test.each([
     'scenario',
     from9ee29b9d(name),
     [from9ee29b9d(`${name}.json`)],
+    0,
+  ]),
+  ...['library-21', 'typed-basic-21', 'typed-multi-21'].map((name) => [
+    'scenario',
+    from463f7b68(name),
+    [from463f7b68(`${name}.json`)],
     0,
   ]),
   ...['recording-19', 'lesson-19'].map((name) => [

@@ -5,6 +5,11 @@ import { digestSnapshot } from '#engine/scenario/sharing/digests';
 import recording20 from '../../../fixtures/releases/9ee29b9d/commands/recording-20.json';
 import stored from '../../../fixtures/releases/9ee29b9d/local-storage.json';
 import lastVisit from '../../../fixtures/releases/9ee29b9d/session.json';
+import library21 from '../../../fixtures/releases/463f7b68/commands/library-21.json';
+import typedBasic from '../../../fixtures/releases/463f7b68/commands/typed-basic-21.json';
+import typedMulti from '../../../fixtures/releases/463f7b68/commands/typed-multi-21.json';
+import threeRuns from '../../../fixtures/releases/463f7b68/session.json';
+import twoTabs from '../../../fixtures/releases/463f7b68/tabs.json';
 import recording from '../../../fixtures/releases/3766786a/commands/recording-19.json';
 import draft from '../../../fixtures/releases/3766786a/draft.json';
 import playlist from '../../../fixtures/releases/3766786a/playlist.json';
@@ -129,4 +134,45 @@ test('the saved file of 9ee29b9d opens at its moment, in its picture', async () 
   const { session, state } = await openTab('#view=sandbox');
   await session.scenarios.openText(JSON.stringify(recording20));
   expect(state()).toMatchObject({ eventIndex: 28, picture: 'ballots', problem: null });
+});
+
+describe('the storage of 463f7b68', () => {
+  const getMoment = ({ state }) => [state().eventIndex, digestSnapshot(state().snapshot)];
+
+  test('returns to the last visit, and opens each of its runs', async () => {
+    const { localStorage: items, event, snapshotDigest, recentRuns } = threeRuns;
+    for (const [key, value] of Object.entries(items)) localStorage.setItem(key, value);
+    const tab = await openTab('');
+    expect(getMoment(tab)).toEqual([event, snapshotDigest]);
+    expect(tab.session.sharing.listRuns()).toMatchObject(recentRuns);
+    for (const [i, { events }] of recentRuns.entries()) {
+      await perform(tab, 'recentRun', i);
+      expect(tab.state()).toMatchObject({ length: events, problem: null });
+    }
+  });
+
+  test.each([
+    ['a', 'changed'],
+    ['b', null],
+  ])('gives tab %s its own version', async (name, conflict) => {
+    const { event, snapshotDigest, ...left } = twoTabs.tabs[name];
+    const tab = await reopenTab({
+      ...left,
+      localStorage: twoTabs.localStorage,
+      historyState: null,
+    });
+    expect(getMoment(tab)).toEqual([event, snapshotDigest]);
+    expect(tab.session.sharing.saving.getState().conflict).toBe(conflict);
+  });
+});
+
+test.each([
+  [library21, 24],
+  [typedBasic, 84],
+  [typedMulti, 17],
+])('saved file %# of 463f7b68 opens at its moment, with its typed log', async (file, event) => {
+  const { session, state } = await openTab('#view=sandbox');
+  await session.scenarios.openText(JSON.stringify(file));
+  expect(state()).toMatchObject({ eventIndex: event, problem: null });
+  expect(state().scenario.playback.typedLog).toEqual(file.playback.typedLog);
 });
