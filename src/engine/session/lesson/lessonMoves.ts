@@ -62,6 +62,8 @@ export interface ExerciseSituation {
   readonly hasAnswer: boolean;
   /** Whether the exercise is solved, or its solution has been played to the end. */
   readonly isFinished: boolean;
+  /** Whether the moves that the student has taken back had solved the exercise. */
+  readonly wasSolved: boolean;
 }
 
 export type LessonCommand = 'next' | 'back' | 'escape';
@@ -86,6 +88,7 @@ export type LessonMove =
         | 'continueLesson'
         | 'startExercise'
         | 'undoAttempt'
+        | 'redoAttempt'
         | 'showSolution'
         | 'stepSolution';
     };
@@ -145,6 +148,8 @@ function getNextMove(situation: LessonSituation): LessonMove {
   if (situation.isInTransition) return { type: 'finishTransition' };
   if (situation.exercise === 'ahead') return { type: 'startExercise' };
   if (attempt) {
+    if (!attempt.isFinished && attempt.wasSolved && attempt.mode === 'attempt')
+      return { type: 'redoAttempt' };
     // The first press asks whether to skip the exercise, and the second does.
     if (!attempt.isFinished && attempt.mode === 'attempt')
       return { type: 'setExerciseMode', mode: 'leaving' };

@@ -222,6 +222,8 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
         return exercise.ui.setState({ mode: move.mode });
       case 'undoAttempt':
         return exercise.undo();
+      case 'redoAttempt':
+        return exercise.redo();
       case 'showSolution':
         return exercise.showSolution();
       case 'stepSolution':

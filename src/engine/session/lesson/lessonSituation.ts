@@ -53,7 +53,7 @@ export function findQuestionBehind(state: SessionState): QuizQuestion | undefine
 export function getExerciseSituation(
   { scenario, lesson }: SessionState,
   playlist: ActivePlaylist | null,
-  { getAttempt, ui }: ExercisePlayer,
+  { getAttempt, ui, wasSolved }: ExercisePlayer,
 ): LessonSituation['exercise'] {
   // A text slide may have the exercise open behind it.
   const isText = playlist !== null && !isRunSlide(playlist.slides[playlist.at]);
@@ -68,6 +68,7 @@ export function getExerciseSituation(
   return {
     mode,
     hasBegun: attempt.hasBegun,
+    wasSolved: wasSolved(),
     hasAnswer: Boolean(solution ?? explore),
     isFinished: attempt.hasReachedGoal || (mode === 'solution' && (!solution || idleAt !== null)),
   };

@@ -81,6 +81,8 @@ async function replaySavedRun(
 
   run.isPartial = false;
   if (stored.speed) session.playback.setSpeed(stored.speed);
+  const { hints = 0 } = stored;
+  session.exercise.ui.setState(({ hintsShown }) => ({ hintsShown: Math.max(hintsShown, hints) }));
   if (stored.begunBy) session.branches.setBegunBy(stored.begunBy);
   // Before release 3.0.0, only the scenario distinguished an exercise attempt from an ordinary run.
   const isAttempt = stored.begunBy === 'student' && isExercise(session.store.getState().scenario);

@@ -151,7 +151,8 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
     const state = store.getState();
     const { speed, requestOptions } = state;
     const drawing = getDrawingUrlOptions(getDrawing(state)).join('&');
-    return { position: getRunPosition(state), drawing, speed, requestOptions };
+    const hints = session.exercise.ui.getState().hintsShown || undefined;
+    return { position: getRunPosition(state), drawing, speed, hints, requestOptions };
   }
 
   /** Returns the content to store for the open run, or undefined if the run cannot be encoded. */

@@ -38,6 +38,8 @@ export const viewEntries = {
    */
   drawing: ignorable(v.string()),
   speed: ignorable(v.number()),
+  /** How many of an exercise's hints the student has revealed. */
+  hints: ignorable(v.number()),
   requestOptions: ignorable(
     v.object({
       sender: v.nullable(v.number()),

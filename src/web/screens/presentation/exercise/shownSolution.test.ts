@@ -14,6 +14,7 @@ const FILE = JSON.stringify({
   challenge: {
     goal: { chosen: { slot: 0 } },
     allow: ['deliver'],
+    hints: ['One', 'Two'],
     solution: ['prepare', 'promise', 'accept'].map((kind) => ({ deliver: { kind } })),
   },
 });
@@ -80,4 +81,106 @@ test('a reload does not make the shown moves the student’s', async () => {
   tab.session.exercise.startOver();
   await perform(tab, 'deliverInExercise');
   expect((await reload(tab)).session.branches.getBegunBy()).toBe('student');
+});
+
+async function openInTab() {
+  localStorage.clear();
+  const tab = await openTab('#view=stage');
+  await tab.session.scenarios.openText(FILE);
+  tab.session.exercise.startOver();
+  return tab;
+}
+
+async function show(tab, view) {
+  tab.session.layout.setState({ view });
+  await perform(tab, 'wait');
+  return tab;
+}
+
+/** Returns the addresses of all the links and embeds that the page offers for its run. */
+async function listShared({ session }) {
+  const link = encodePlaceLink(session);
+  const embeds = (await getEmbedChoices(session)).map(({ options }) => `#${options}`);
+  return [link.hash ?? '', ...embeds].filter((hash) => /run=|order=/.test(hash));
+}
+
+test.each([
+  ['the editor', (tab) => tab],
+  ['the editor after a reload', reload],
+  ['the sandbox', (tab) => show(tab, 'sandbox')],
+  ['the presentation', (tab) => show(tab, 'stage')],
+  ['the presentation after a reload', async (tab) => reload(await show(tab, 'stage'))],
+])(
+  'a lesson that plays the solution leaves %s only on request',
+  { tags: ['slow'] },
+  async (_, go) => {
+    let tab = await openInTab();
+    await perform(tab, 'solution', 3);
+    await show(tab, 'sandbox');
+    await tab.session.screens.showEditor();
+    await perform(tab, 'caption');
+    tab = await go(tab);
+    expect([await listShared(tab), hasPrivateParts(tab.session)]).toEqual([[], true]);
+    await saveSlides(tab.session, null);
+    expect(slideSaving.getState().result).toContain('solution');
+    tab.session.sharing.includesPrivateParts.setState(true);
+    expect(await listShared(tab)).toHaveLength(4);
+  },
+);
+
+test('a lesson whose slides end before the shown solution is shared without it', async () => {
+  const tab = await openInTab();
+  const start = tab.state().eventIndex;
+  await perform(tab, 'solution', 3);
+  await show(tab, 'sandbox');
+  await tab.session.screens.showEditor();
+  tab.session.playback.seek(start);
+  await perform(tab, 'caption');
+  const { scenario } = (await openOtherTab(encodePlaceLink(tab.session).hash)).state();
+  expect(scenario.challenge.goal).toBeDefined();
+  expect(JSON.stringify([scenario.script, scenario.challenge.solution])).not.toContain('deliver');
+});
+
+async function openHomework() {
+  const { session, state } = await openInTab();
+  const start = { deviations: [], length: session.exercise.getAttempt().exercise.setup.length };
+  return openOtherTab(`#view=stage&run=${encodeHomeworkLink(state().scenario, start).text}`);
+}
+
+test.each([
+  [1, (tab) => tab],
+  [3, (tab) => tab],
+  [2, reload],
+])('in a solved homework, Next returns the %i moves that Back took', async (count, between) => {
+  let tab = await openHomework();
+  for (const kind of ['prepare', 'promise', 'accept']) {
+    const { id } = tab.state().snapshot.world.wires.find(({ message }) => message.kind === kind);
+    tab.session.exercise.act({ type: 'deliver', wire: id });
+  }
+  for (let i = 0; i < count; i++) tab.session.lessonPlayer.back();
+  expect(tab.session.exercise.getAttempt().actions).toBe(3 - count);
+  tab = await between(tab);
+  for (let i = 0; i < count; i++) await perform(tab, 'nextSlide');
+  expect(tab.session.exercise.getAttempt()).toMatchObject({ actions: 3, hasReachedGoal: true });
+  expect(tab.session.sharing.listRuns()).toMatchObject([{ isSolved: true }]);
+});
+
+test('Next does not make a move again that had not solved the exercise', async () => {
+  const tab = await openHomework();
+  for (const name of ['deliverInExercise', 'undoInExercise', 'nextSlide']) await perform(tab, name);
+  const { getAttempt, ui } = tab.session.exercise;
+  expect([getAttempt().actions, ui.getState().mode]).toEqual([0, 'leaving']);
+});
+
+test.each([
+  ['homework', openHomework],
+  ['the course', () => openTab('#view=stage&scenario=course/04-backoff&slide=16')],
+])('revealed hints survive a reload in %s, before and after a move', async (_, open) => {
+  let tab = await open();
+  for (const count of [1, 2]) {
+    tab.session.exercise.showHint();
+    tab = await reload(tab);
+    expect(tab.session.exercise.ui.getState().hintsShown).toBe(count);
+    await perform(tab, 'deliverInExercise');
+  }
 });
