@@ -27,6 +27,7 @@ import type { TaskProgress } from './taskProgress.ts';
 import type { ImportedContent } from './trace/traceState.ts';
 import type { TraceChecker } from './trace/workerChecker.ts';
 import type { BrowserHistory } from './url/navigation.ts';
+import type { RunLinks } from './url/runLinks.ts';
 import type { UrlOptions } from './url/urlHash.ts';
 
 export interface PageOptions extends SessionOptions {
@@ -173,7 +174,9 @@ export interface ScenarioActions {
 }
 
 /** Sharing and saving the run as a link. */
-export interface SharingActions extends RunDeletion {
+export interface SharingActions
+  extends RunDeletion,
+    Pick<RunLinks, 'playsSolution' | 'withholdsLesson'> {
   /** Encodes the current branch and cursor for {@link createRunHash}. */
   share(): EncodedLink;
   /**

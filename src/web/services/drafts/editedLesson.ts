@@ -2,6 +2,7 @@ import type { DraftSlide } from '#engine/history/captionedBranch';
 import { getDraftSlides } from '#engine/history/lessonDraft';
 import type { EncodedLink } from '#engine/scenario/sharing/link/codec';
 import type { PageSession } from '../pageSession.ts';
+import { WITHHELD_SOLUTION } from '../url/runLinks.ts';
 import { encodeDraftLessonLink, isLessonEdited } from './recordDraft.ts';
 
 /**
@@ -20,6 +21,7 @@ export const hasWrittenSlides = (page: PageSession): boolean => getWrittenSlides
  * Encodes a link to the lesson that the user is writing, which opens at the lesson's first slide.
  */
 export function encodeEditedLesson(page: PageSession): EncodedLink {
+  if (page.sharing.withholdsLesson()) return WITHHELD_SOLUTION;
   const [first] = getWrittenSlides(page);
   return encodeDraftLessonLink(page, page.draft.getState(), {
     cursor: first?.eventIndex ?? 0,

@@ -2,8 +2,7 @@ import { isExercise } from '#engine/scenario/runKinds';
 import { restoreUnfinishedStops } from '#engine/session/drafts/unfinishedStops';
 import type { Session } from '#engine/session/session';
 import type { Problem } from '#engine/session/state/state';
-import { getLessonInputs } from '../drafts/draftRecorder.ts';
-import { describeLeftOut } from '../drafts/leftOut.ts';
+import { getFileRemarks, getLessonInputs } from '../drafts/draftRecorder.ts';
 import type { PageOptions } from '../pageSession.ts';
 import { loadScenarioFromText } from '../scenarios/loadScenario.ts';
 import type { Enter } from '../url/openPlace.ts';
@@ -94,10 +93,9 @@ async function replaySavedRun(
     );
   if (!isDraft) return null;
   const { title, events, text, slides } = stored;
-  const leftOut = describeLeftOut(session);
   run.file = {
     inputs: getLessonInputs(session),
-    content: { title, events, text, slides, leftOut },
+    content: { title, events, text, slides, ...getFileRemarks(session) },
   };
   return null;
 }

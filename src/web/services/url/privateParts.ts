@@ -36,6 +36,7 @@ export function hasPrivateParts(page: PageSession): boolean {
     : [];
   const isOwnScenario = isWritten || scenarioId === null;
   return (
+    page.sharing.playsSolution() ||
     drafted.some(({ notes }) => notes) ||
     (isOwnScenario && withoutPrivateParts(scenario) !== scenario) ||
     (page.order.getState()?.slides ?? []).some((slide) => toPublicSlide(slide) !== slide)

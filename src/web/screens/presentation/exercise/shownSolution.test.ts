@@ -1,10 +1,16 @@
 // @vitest-environment happy-dom
 
 import { expect, test, vi } from 'vitest';
+import { encodeHomeworkLink } from '#engine/scenario/exercise/homework';
 import { decodeScenario } from '#engine/scenario/format/index';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
-import { openTab, reload } from '#testing/web/startup/tab.testkit';
+import { openOtherTab, openTab, reload } from '#testing/web/startup/tab.testkit';
 import { perform } from '#testing/web/startup/uses.testkit';
+import { getEmbedChoices } from '../../../dialogs/share/embedSnippet.ts';
+import { encodePlaceLink } from '../../../services/url/placeLink.ts';
+import { hasPrivateParts } from '../../../services/url/privateParts.ts';
+import { saveSlides } from '../deck/pptx/saveSlides.tsx';
+import { slideSaving } from '../deck/slideSaving.ts';
 
 const FILE = JSON.stringify({
   format: 'paxoscope/1',

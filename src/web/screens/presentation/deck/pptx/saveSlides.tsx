@@ -6,6 +6,7 @@ import { SessionProvider } from '../../../../hooks/useSession.ts';
 import type { PageSession } from '../../../../services/pageSession.ts';
 import { createExportFileName } from '../../../../services/saving/sessionExport.ts';
 import { toSharedPlaylist } from '../../../../services/url/privateParts.ts';
+import { WITHHELD_SOLUTION } from '../../../../services/url/runLinks.ts';
 import { SHEET_SIZE, waitUntilDrawn } from '../../../../slides/Sheet.tsx';
 import { getSpeakerNotes } from '../../lecture/slideExtras.ts';
 import { DeckSheet } from '../DeckSheet.tsx';
@@ -59,6 +60,12 @@ async function saveDeck(
 ): Promise<string> {
   saving.showProgress('Finding the slides', null);
   const { title, playlist } = getDeck(page);
+  if (page.sharing.withholdsLesson())
+    return `The lesson cannot be saved as slides: ${WITHHELD_SOLUTION.reason}.`;
+  // A run without slides gets one for each stop, which includes the moves of a shown solution.
+  const hasMoves = !playlist && page.exercise.findSolutionStart() !== null;
+  if (hasMoves && !page.sharing.includesPrivateParts.getState())
+    return 'The solution is showing. Start over, or include solutions in Share.';
   const [shared, asked] = [
     playlist && toSharedPlaylist(page, playlist),
     getPresentedQuestions(page),
