@@ -1,5 +1,6 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { axe } from '../support/axe.ts';
+import { LogSetup } from '../support/logSetup.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
 import { expect, test } from '../support/test.ts';
 
@@ -7,6 +8,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const EXERCISE = '#view=stage&scenario=course/04-backoff&slide=16';
 const button = (page: Page, name: string) => new Paxoscope(page).button(name);
+const mark = (page: Page) => page.getByText('This tab has a version that is not saved');
 const readStorage = (page: Page) => page.evaluate(() => ({ ...localStorage }));
 
 async function openTab(context: BrowserContext, hash: string): Promise<Page> {
@@ -57,7 +59,9 @@ test('a deleted run comes back by Undo, and another tab keeps it without writing
   await dialog.getByRole('button', { name: 'Delete all…' }).click();
   await dialog.getByRole('button', { name: 'Delete all runs' }).click();
   await button(other, 'Go to start').click();
+  other.once('dialog', (question) => question.accept());
   await other.reload();
+  await expect(mark(other)).toBeVisible();
   await expect(other.getByRole('slider', { name: 'Position' })).toHaveAttribute('max', '1');
   await button(other, 'Share').click();
   await expect(other.getByRole('region', { name: 'This session' })).toContainText(
@@ -81,34 +85,61 @@ test('Erase everything removes the keys of Paxoscope, and no others', async ({ c
   expect(await readStorage(page)).toEqual({ other: '1', 'paxoscope.erased': expect.any(String) });
 });
 
-test('Undo in a second tab takes nothing from the first, or from Recent runs', async ({
-  context,
-}) => {
+test('Undo in a second tab takes nothing from the first, or from Recent runs', {
+  tag: '@ci',
+}, async ({ context }) => {
+  const first = await openTab(context, '#view=sandbox');
+  for (const server of ['S2', 'S3']) await button(first, `Crash server ${server}`).click();
+  const second = await openTab(context, '#view=home');
+  await second.getByRole('link', { name: 'Sandbox', exact: true }).click();
+  await expect(button(second, 'Restart server S3')).toBeVisible();
+  for (const name of ['Undo', 'Undo', 'Crash server S1']) await button(second, name).click();
+  await expect(button(second, 'Restart server S1')).toBeVisible();
+  await second.close();
+  await expect((await openRecentRuns(first)).getByRole('listitem')).toHaveText([
+    /crash S1/,
+    /crash S2, crash S3.*Open now/,
+  ]);
+  await expect(mark(first)).toHaveCount(0);
+});
+
+test('a version that another tab has changed is marked until it is kept', async ({ context }) => {
   const first = await openTab(context, '#view=sandbox');
   await button(first, 'Crash server S2').click();
   const second = await openTab(context, '');
-  await button(second, 'Undo').click();
-  await expect(await openRecentRuns(second)).toContainText('crash S2 (undone)');
-  await first.reload();
-  await expect(button(first, 'Restart server S2')).toBeVisible();
-  await button(first, 'Share').click();
-  await expect(first.getByRole('region', { name: 'This session' })).toContainText(
-    'Another tab has changed',
-  );
-  await first.keyboard.press('Escape');
-  await button(first, 'Crash server S3').click();
-  const dialog = second.getByRole('dialog', { name: 'Recent runs' });
-  await expect((await openRecentRuns(first)).getByRole('listitem')).toHaveText([
-    /crash S2, crash S3/,
-    /undone/,
-  ]);
+  await expect(button(second, 'Restart server S2')).toBeVisible();
+  await button(first, 'Undo').click();
+  await expect(mark(second)).toBeVisible();
+  expect((await axe(second).include('.problem').analyze()).violations).toEqual([]);
+  const dialog = await openRecentRuns(second);
+  await expect(dialog.getByRole('listitem')).toHaveText([/crash S2 \(undone\)/]);
 
   // The second tab's list is now out of date.
-  await first.getByRole('button', { name: /^One Paxos.*undone/ }).click();
   await button(first, 'Crash server S1').click();
   await dialog.getByRole('button', { name: /^Delete “/ }).click();
   await expect(dialog.getByRole('alert')).toContainText('refreshed');
-  await expect(dialog.getByRole('listitem')).toHaveText([/crash S1/, /crash S2, crash S3/]);
+  await expect(dialog.getByRole('listitem')).toHaveText([/crash S1/]);
+  await second.keyboard.press('Escape');
+
+  const asked = second.waitForEvent('dialog');
+  await second.close({ runBeforeUnload: true });
+  await (await asked).dismiss();
+  await button(second, 'Keep this version').click();
+  await expect(mark(second)).toHaveCount(0);
+  await expect((await openRecentRuns(first)).getByRole('listitem')).toHaveText([
+    /crash S2/,
+    /crash S1/,
+  ]);
+});
+
+test('a typed log is in Recent runs without any action', { tag: '@ci' }, async ({ context }) => {
+  const page = await openTab(context, '#view=sandbox');
+  await new LogSetup(page).beginWithPreset('A takeover');
+  await expect(button(page, 'Restart server S1')).toBeVisible();
+  await page.close();
+  const later = await openTab(context, '#view=sandbox');
+  await (await openRecentRuns(later)).getByRole('button', { name: /^A log.*\(A .*, B / }).click();
+  await expect(button(later, 'Restart server S1')).toBeVisible();
 });
 
 const SECRET = 'The answer is B';

@@ -94,6 +94,9 @@ export type RedoStep = LiveAction | CopiedAction | UndoneEdit | ReturnStep;
 
 export type Direction = 'undo' | 'redo';
 
+/** 1 if a step was done or redone, -1 if one was undone, and 0 for any other change. */
+type HistoryMove = -1 | 0 | 1;
+
 /** The undo and redo stacks of one run. The latest step of each stack is its last element. */
 export interface UndoHistory {
   readonly steps: { undo: readonly UndoStep[]; redo: readonly RedoStep[] };
@@ -102,8 +105,11 @@ export interface UndoHistory {
   /**
    * Reports that the user changed something that has no undo step of its own, by calling the
    * history's `onChange`.
+   * @param move see `getLastMove`
    */
-  noteChange(): void;
+  noteChange(move?: HistoryMove): void;
+  /** Returns how the latest change moved through the history. */
+  getLastMove(): HistoryMove;
   /**
    * Pops the latest step from the undo or redo stack. If `inverse` is given, it is pushed onto the
    * other stack.
@@ -117,12 +123,20 @@ export interface UndoHistory {
  */
 export function createUndoHistory(onChange: () => void): UndoHistory {
   const steps: UndoHistory['steps'] = { undo: [], redo: [] };
+  let lastMove: HistoryMove = 0;
+
+  function noteChange(move: HistoryMove = 0): void {
+    lastMove = move;
+    onChange();
+  }
+
   return {
     steps,
-    noteChange: onChange,
+    noteChange,
+    getLastMove: () => lastMove,
     add(step) {
       Object.assign(steps, { undo: [...steps.undo, step], redo: [] });
-      onChange();
+      noteChange(1);
     },
     turn(direction, inverse) {
       const other = direction === 'undo' ? 'redo' : 'undo';
@@ -130,7 +144,7 @@ export function createUndoHistory(onChange: () => void): UndoHistory {
         [direction]: steps[direction].slice(0, -1),
         ...(inverse && { [other]: [...steps[other], inverse] }),
       });
-      onChange();
+      noteChange(direction === 'undo' ? -1 : 1);
     },
   };
 }

@@ -187,6 +187,8 @@ export interface SharingActions
   /** Saves the session immediately, instead of waiting until the page is idle. */
   saveNow(): void;
   readonly saving: StoreApi<SavingState>;
+  /** Stores one of the held versions in `saving` as a separate run or draft. */
+  keepVersion(id: string): void;
   /**
    * Returns the saved runs and exercise attempts, most recently changed first, each with whether it
    * is the open one.

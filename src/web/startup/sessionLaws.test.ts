@@ -228,12 +228,9 @@ const RELOAD_LAWS: Record<string, Law> = {
 let freeStorage = (): void => {};
 
 const STORAGE_LAWS: Record<string, Law> = {
-  'in two tabs, a reload changes nothing, saved is true, and nothing erased comes back': (
-    tab,
-    _action,
-    _more,
-    turns,
-  ) => driveTwoTabs(tab, turns, (page) => [getWork(page), getMoment(page), getBranches(page)]),
+  'in two tabs, work is stored or marked, a reload changes nothing, and nothing erased comes back':
+    (tab, _action, _more, turns) =>
+      driveTwoTabs(tab, turns, (page) => [getWork(page), getMoment(page), getBranches(page)]),
   async 'two tabs overwrite none of each other’s runs'(first, action, more) {
     first.session.playback.setKeepSending(false);
     await first.rest();

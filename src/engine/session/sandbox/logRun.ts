@@ -70,6 +70,8 @@ export function openLogRun(session: Session, scenario: Scenario): void {
   ];
   session.playback.pause();
   session.open(scenario, null);
+  // The typed log is the user's work, so it is saved before any action.
+  session.getHistory().noteChange();
   if (notes.length > 0) session.notices.showToast(notes.join(' '), setAside !== '');
 }
 

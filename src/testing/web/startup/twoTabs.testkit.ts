@@ -6,9 +6,17 @@
 
 import { expect } from 'vitest';
 import { decodeRunLink } from '#engine/scenario/sharing/link/codec';
+import { hasUnsavedWork } from '../../../web/services/saving/runSaver.ts';
 import { decodeBranches } from '../../../web/services/saving/storedBranches.ts';
 import { selectionTargetSchema } from '../../../web/services/url/sessionLink.ts';
-import { deliverEvents, erase, openOtherTab, reload, type Tab } from './tab.testkit.ts';
+import {
+  deliverEvents,
+  erase,
+  fillStorage,
+  openOtherTab,
+  reload,
+  type Tab,
+} from './tab.testkit.ts';
 import { perform, readLesson, type UseName } from './uses.testkit.ts';
 
 /**
@@ -30,6 +38,10 @@ export const TAB_STEPS = {
   typeSecret: true,
   /** Closes the tab, and opens the app's address without a hash in a new tab. */
   openAnew: true,
+  /** Makes local storage refuse anything more, or frees it again if it is full. */
+  toggleFullStorage: true,
+  /** Presses *Keep this version*, if the tab offers it. */
+  keepVersion: true,
 };
 
 /** Which of the two tabs acts, and what it does. */
@@ -39,7 +51,9 @@ interface Seat {
   tab: Tab;
   /** How many times *Erase everything* had been used when this tab's page was loaded. */
   erasures: number;
-  rows: readonly { id: string; revision: string | null }[];
+  rows: readonly { id: string; revision: string | null; isSaved: boolean }[];
+  /** The actions that the user has made in this tab, as JSON. */
+  made: Set<string>;
 }
 
 /**
@@ -56,10 +70,12 @@ const readRecords = () =>
     }),
   );
 
-function decodeActions(link: string) {
-  const decoded = decodeRunLink(link, selectionTargetSchema);
-  return decoded.ok ? decoded.link.path.deviations : null;
+function decodeLink(text = '') {
+  const decoded = decodeRunLink(text, selectionTargetSchema);
+  return decoded.ok ? decoded.link : null;
 }
+
+const decodeActions = (text: string) => decodeLink(text)?.path.deviations ?? null;
 
 const getActions = ({ session }: Tab) => session.record.getCurrentRun().path.deviations;
 const getCaptions = (tab: Tab) =>
@@ -74,27 +90,38 @@ function listBranchActions({ run, branches }: { run: string; branches: string })
   return decodeBranches(branches, undefined, path).tree.entries.map(({ path }) => path.deviations);
 }
 
+const isMarked = ({ session }: Tab) => hasUnsavedWork(session.sharing.saving.getState(), {});
+
 /**
- * If the tab says that the user's run or draft is saved, expects local storage to have a record
- * with its actions and captions.
+ * Expects that a record in local storage has the typed log, the actions and the captions that the
+ * tab shows, or else that the tab marks them as not saved and asks before it closes.
  */
-function expectSavedIfSaid(tab: Tab): void {
-  const { lifetime, conflict } = tab.session.sharing.saving.getState();
+function expectStoredOrMarked(tab: Tab): void {
   const [actions, captions] = [getActions(tab), getCaptions(tab)];
-  const isDraft = tab.session.drafts.store.getState().openId !== null;
-  const hasWork = isDraft || (tab.state().undoable > 0 && actions.length > 0);
-  if (lifetime !== 'device' || conflict || !hasWork || tab.shown().view === 'home') return;
-  const matches = [...readRecords().values()].filter(({ text, edits }) =>
-    captions.every((caption) =>
-      `${text} ${JSON.stringify(edits)}`.includes(JSON.stringify(caption).slice(1, -1)),
-    ),
+  const { scenario, undoable } = tab.state();
+  const typedLog = JSON.stringify(scenario.playback?.typedLog);
+  const hasWork = typedLog || captions.length > 0 || (undoable > 0 && actions.length > 0);
+  if (!hasWork || tab.shown().view === 'home') return;
+  if (isMarked(tab)) {
+    expect(tab.saving.asksOnClosing(), 'whether a marked tab asks on closing').toBe(isMarked(tab));
+    return;
+  }
+  const matches = [...readRecords().values()].filter(
+    ({ run, text, edits }) =>
+      JSON.stringify(decodeLink(run)?.source.scenario?.playback?.typedLog) === typedLog &&
+      captions.every((caption) =>
+        `${text} ${JSON.stringify(edits)}`.includes(JSON.stringify(caption).slice(1, -1)),
+      ),
   );
-  // Playing on adds the deliveries that arrange the first election of PMMC, which are not the user's.
-  const withoutLaterDeliveries = (stored: typeof actions) =>
-    stored.filter(({ happening }, i) => i < actions.length || happening.type !== 'deliver');
-  const stored = matches.flatMap(listBranchActions).map(withoutLaterDeliveries);
-  expect(stored, 'what is said to be saved').toContainEqual(actions);
+  const stored = matches.flatMap(listBranchActions).map((one) => one.slice(0, actions.length));
+  expect(stored, 'what is shown without a mark').toContainEqual(actions);
 }
+
+/** Returns the actions of all stored runs, as JSON. */
+const listStoredActions = () =>
+  [...readRecords().values()]
+    .flatMap(listBranchActions)
+    .flatMap((actions) => actions.map((action) => JSON.stringify(action)));
 
 /**
  * Finds the test's typed secrets in a tab, its history and the storage. For each, it returns how
@@ -121,7 +148,16 @@ export async function driveTwoTabs(
   read: (tab: Tab) => unknown,
 ): Promise<void> {
   let erasures = 0;
-  const seat = (tab: Tab): Seat => ({ tab, erasures, rows: [] });
+  let freeStorage: (() => void) | null = null;
+  const seat = (tab: Tab, made = new Set<string>()): Seat => ({ tab, erasures, rows: [], made });
+  /** The actions that the user has made in any tab, as JSON. */
+  const madeAnywhere = new Set<string>();
+
+  function noteActions({ tab, made }: Seat, earlier: ReturnType<typeof getActions>): void {
+    const known = new Set(earlier.map((action) => JSON.stringify(action)));
+    for (const action of getActions(tab).map((one) => JSON.stringify(one)))
+      if (!known.has(action)) for (const set of [made, madeAnywhere]) set.add(action);
+  }
 
   async function typeSecret({ tab, erasures }: Seat): Promise<void> {
     const isEditor = tab.shown().view === 'write';
@@ -147,14 +183,22 @@ export async function driveTwoTabs(
         const reloaded = await reload(tab);
         if (isErased) return expectHome(reloaded);
         if (tab.shown().view !== 'home') expect(read(reloaded), 'after a reload').toEqual(before);
-        return seat(reloaded);
+        return seat(reloaded, own.made);
       }
       case 'deliverEvents': {
         const next = await deliverEvents(tab);
         if (isErased) return expectHome(next);
-        expectSavedIfSaid(tab);
+        expectStoredOrMarked(tab);
         return own;
       }
+      case 'toggleFullStorage':
+        freeStorage?.();
+        freeStorage = freeStorage ? null : fillStorage(40 * n);
+        return own;
+      case 'keepVersion':
+        for (const { id } of tab.session.sharing.saving.getState().held)
+          tab.session.sharing.keepVersion(id);
+        return own;
       case 'erase':
         erasures++;
         return expectHome(await erase(tab));
@@ -201,6 +245,7 @@ export async function driveTwoTabs(
   first.session.playback.setKeepSending(false);
   const seats = [seat(first)];
   await typeSecret(seats[0] as Seat);
+  noteActions(seats[0] as Seat, []);
   await first.rest();
   seats.push(seat(await openOtherTab('')));
 
@@ -209,6 +254,7 @@ export async function driveTwoTabs(
     own.tab.focus();
     const [storage, ids] = [{ ...localStorage }, [...readRecords().keys()]];
     const { scenario, undoable } = own.tab.state();
+    const [actions, storedActions] = [getActions(own.tab), listStoredActions()];
     const next = await take(own, step);
     seats[index] = next;
     await next.tab.rest();
@@ -224,6 +270,17 @@ export async function driveTwoTabs(
       expect([...readRecords().keys()], 'the records').toEqual(expect.arrayContaining(ids));
     const hasActed = next.tab.state().scenario === scenario && next.tab.state().undoable > undoable;
     if (hasActed) expect(next.tab.session.sharing.saving.getState().conflict ?? null).toBeNull();
-    if (hasActed || step[0] === 'reload') expectSavedIfSaid(next.tab);
+    if (hasActed) noteActions(next, actions);
+    if (step[0] === 'undo') {
+      const others = storedActions.filter((one) => madeAnywhere.has(one) && !own.made.has(one));
+      expect(listStoredActions(), 'what other tabs made').toEqual(expect.arrayContaining(others));
+    }
+    expectStoredOrMarked(next.tab);
   }
+  for (const { tab } of seats.filter((one) => one.erasures === erasures)) {
+    const before = { ...localStorage };
+    expectStoredOrMarked(await deliverEvents(tab));
+    expect({ ...localStorage }, 'what an idle tab writes').toEqual(before);
+  }
+  freeStorage?.();
 }

@@ -48,7 +48,8 @@ export function RecentRunsDialog({ onClose }: { onClose(): void }): ReactElement
       )}
       {runs.length === 0 && (
         <p>
-          A run is kept here once you send a request, cause a fault or make a move in an exercise.
+          A run is kept here once you send a request, cause a fault, set up a log or make a move in
+          an exercise.
         </p>
       )}
       <ul>

@@ -48,7 +48,7 @@ export async function replayWithClients(
   const shift = Math.sign(clerks - scenario.cluster.clerks);
   const steps = edits?.steps.map((step) => ({ ...step, actionsSince: step.actionsSince + shift }));
   if (edits && steps) loadStoredEdits(session, { ...edits, steps });
-  session.getHistory().noteChange();
+  session.getHistory().noteChange(shift > 0 ? 1 : -1);
   if (captionTopic === 'newRun') store.setState({ captionTopic });
   if (shift > 0) resume();
   return true;

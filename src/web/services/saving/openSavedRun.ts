@@ -55,7 +55,8 @@ async function replaySavedRun(
         revision,
         replaces,
         kind: getKind(stored),
-        change: isUnstored || !isSaved ? 'acted' : 'none',
+        change: isUnstored ? 'acted' : isSaved ? 'none' : 'pending',
+        ownSteps: revision === null ? 'all' : stored.ownSteps,
         isPartial: revision !== null,
       });
   const open = session.store.getState();

@@ -234,7 +234,8 @@ function joinEditsWithDrafts(saved: RunStorage): void {
     const { unfinished: _, ...file } = draft;
     const joined = v.safeParse(contentSchema, { ...run, speed: run.edits.speed, ...file });
     if (!joined.success || !saved.put(draft.id, joined.output)) continue;
-    saved.remove(id);
+    saved.removeRecord(id);
+    saved.removeCopy(id);
     for (const other of saved.listRuns().flatMap(({ id }) => saved.get(id) ?? []))
       if (other.replaces?.includes(id))
         saved.put(other.id, {

@@ -11,10 +11,10 @@ import type { TabStateStorage } from '../pageSession.ts';
 import { retryUnsavedTexts } from '../storage.ts';
 import { getRunPosition, type PageStores } from '../url/place.ts';
 import { getDrawingUrlOptions } from '../url/urlOptions.ts';
-import type { Conflict, Lifetime } from './runStorage.ts';
+import type { Lifetime, Version } from './runStorage.ts';
 import { createRunTitle, createUndoneTitle, nameScenario } from './runTitle.ts';
 import type { TrackedRun } from './runTracker.ts';
-import type { SavedContent, SavedRun } from './savedRun.ts';
+import type { Conflict, SavedContent, SavedRun } from './savedRun.ts';
 import type { SavingEnvironment } from './savingEnvironment.ts';
 import { encodeBranches } from './storedBranches.ts';
 import { encodeEdits } from './storedEdits.ts';
@@ -29,7 +29,12 @@ const MAX_STORED_STEPS = 20;
 export const FORKED_DRAFT =
   'This draft was changed or deleted in another tab. Your version is now a separate draft.';
 
+/** A version that only this tab has, because its record was changed or deleted. */
+export type HeldVersion = Pick<SavedRun, 'id' | 'title' | 'conflict'>;
+
 export interface SavingState {
+  /** The held versions, of which the one on screen comes first. */
+  readonly held: readonly HeldVersion[];
   /**
    * The runs that local storage has refused, for example because it is full. They last only as long
    * as this tab.
@@ -58,8 +63,8 @@ export interface SavingState {
  * Whether closing the tab would lose a run, course progress or a score.
  * @param texts the other values that local storage has refused, by key
  */
-export const hasUnsavedWork = ({ unsaved, failure }: SavingState, texts: object): boolean =>
-  unsaved.length > 0 || failure !== null || Object.keys(texts).length > 0;
+export const hasUnsavedWork = ({ held, unsaved, failure }: SavingState, texts: object): boolean =>
+  held.length + unsaved.length > 0 || failure !== null || Object.keys(texts).length > 0;
 
 /**
  * Saves the open run. It writes a record under the run's id if the user has acted in it or edited
@@ -92,6 +97,8 @@ export interface RunSaver {
    * Tries again to write everything that local storage has refused, because there may be space now.
    */
   retryUnsaved(): void;
+  /** Stores the held version of a run or lesson as a separate record. */
+  keepVersion(id: string): void;
   /**
    * Updates `store` with the current saving status. It must be called after any other run has been
    * stored or deleted.
@@ -125,6 +132,7 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
   const { store, record, notices } = session;
   const { storage } = environment;
   const saving = createStore<SavingState>(() => ({
+    held: [],
     unsaved: storage.listUnsaved(),
     failure: null,
     isRefused: false,
@@ -201,12 +209,14 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
 
   /**
    * Whether a run is saved as a record of its own, which is so for a draft, and for an exercise
-   * attempt or sandbox run in which the user has acted. A run that already has a record keeps it,
-   * whatever Undo takes back.
+   * attempt or sandbox run in which the user has acted. Typing a log counts as acting. A run that
+   * already has a record keeps it, whatever Undo takes back.
    */
   function isWork({ kind, revision, change }: TrackedRun): boolean {
     if (kind === 'draft' || revision !== null) return true;
-    const hasActed = store.getState().undoable > 0 || change === 'acted';
+    const { undoable, scenario } = store.getState();
+    if (change === 'acted' && isOwnRun(scenario) && scenario.playback?.typedLog) return true;
+    const hasActed = undoable > 0 || change === 'acted';
     return hasActed && !tracker.isBlank() && (kind === 'attempt' || tracker.isSandboxRun());
   }
 
@@ -217,7 +227,7 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
   function writeVersion(run: TrackedRun, content: SavedContent): Lifetime {
     const { id } = run;
     const lifetime = storage.save(run, content);
-    if (lifetime === 'device') run.change = 'none';
+    run.change = lifetime === 'device' ? 'none' : 'pending';
     if (run.id !== id && run.kind === 'draft') notices.showToast(FORKED_DRAFT);
     return lifetime;
   }
@@ -228,14 +238,11 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
    * has this tab's version.
    */
   function writeView(run: TrackedRun, content: SavedContent, isUsersMove: boolean): void {
-    const { id, revision } = run;
-    const copy = {
-      ...content,
-      revision,
-      editedAt: storage.getOwn(id)?.editedAt ?? content.editedAt,
-    };
+    const { id, revision, ownSteps } = run;
+    const { editedAt = content.editedAt, isSaved, hadRecord, conflict } = storage.getOwn(id) ?? {};
+    const copy = { ...content, revision, ownSteps, editedAt, hadRecord, conflict };
     if (isUsersMove && !storage.findConflict(run)) storage.put(id, copy);
-    storage.putInTab(id, copy);
+    storage.putInTab(id, copy, isSaved === false);
   }
 
   /**
@@ -252,9 +259,10 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
       ? { kind: run.kind, editedAt: environment.now(), ...content, ...file }
       : content;
     if (!whole) return 'page';
-    // *Keep sending* adds requests without the user, so it must not recreate a run that has been
-    // deleted.
-    const isChanged = run.change === 'acted' || (run.change === 'sent' && storage.has(run.id));
+    // Only the user's own action may bring back a run that has been deleted.
+    const isChanged =
+      run.change === 'acted' ||
+      (run.change === 'pending' && storage.findConflict(run) !== 'deleted');
     if (isChanged || run.revision === null) return writeVersion(run, whole);
     writeView(run, whole, isUsersMove);
     return 'device';
@@ -323,23 +331,52 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
 
   function retryUnsaved(): void {
     retryUnsavedTexts();
-    const open = tracker.getOpen();
     for (const unsaved of storage.listUnsaved()) {
-      const run = open.replaces.find(({ id }) => id === unsaved.id);
-      if (unsaved.id === open.id) saveRun();
-      else if (run) writeVersion(run, unsaved);
-      else storage.save({ ...unsaved }, unsaved);
+      if (storage.findConflict(unsaved) === 'deleted') continue;
+      if (unsaved.id === tracker.getOpen().id) saveRun();
+      else writeCopy(unsaved);
     }
   }
 
+  /** Stores this tab's copy of a run that is not the open one. */
+  function writeCopy(copy: SavedRun): void {
+    const { replaces, presents } = tracker.getOpen();
+    const run = replaces.find(({ id }) => id === copy.id);
+    const version: Version = run ?? { ...copy };
+    if (run) writeVersion(run, copy);
+    else storage.save(version, copy);
+    if (presents?.id === copy.id)
+      Object.assign(presents, { id: version.id, revision: version.revision });
+  }
+
+  function keepVersion(id: string): void {
+    const [open, copy] = [tracker.getOpen(), storage.getOwn(id)];
+    if (id === open.id && mayWrite(open)) open.change = 'acted';
+    else if (copy) writeCopy(copy);
+    saveWithTabState(true);
+    publish();
+  }
+
+  function listHeld(conflict: Conflict | null): readonly HeldVersion[] {
+    const [open, playlist] = [tracker.getOpen(), order.getState()];
+    const shownId = (open.presents ?? open).id;
+    const held = storage.findHeld(shownId);
+    const runs = held.toSorted((a, b) => Number(b.id === shownId) - Number(a.id === shownId));
+    // A playlist's version is in its own store, and not in a copy.
+    if (!playlist?.draftId || !conflict) return runs;
+    const isStored = storage.listDrafts().some(({ text }) => text === playlist.file);
+    return isStored ? runs : [{ id: playlist.draftId, title: playlist.title, conflict }, ...runs];
+  }
+
   function publish(lifetime = saving.getState().lifetime): void {
-    const open = tracker.getOpen();
+    const [open, conflict] = [tracker.getOpen(), findConflict()];
     saving.setState({
+      held: listHeld(conflict),
       unsaved: storage.listUnsaved(),
       failure: [open, ...open.replaces].find((run) => run.failure)?.failure ?? null,
       isRefused: recorder.isRefused(),
       lifetime,
-      conflict: findConflict(),
+      conflict,
     });
   }
 
@@ -360,6 +397,7 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
     saveInTab: () => saveWithTabState(false),
     saveRun,
     retryUnsaved,
+    keepVersion,
     publish,
   };
 }

@@ -8,7 +8,7 @@ test('a deleted draft that local storage had refused is gone, also after a reloa
   const load = () => fakeSaving(null, tab).storage;
   const storage = load();
   for (const id of ['kept', 'deleted']) storage.save({ id, revision: null }, DRAFT);
-  storage.remove('deleted');
+  storage.removeCopy('deleted');
   const remaining = [{ ...DRAFT, id: 'kept', isSaved: false }];
   expect(storage.listDrafts()).toMatchObject(remaining);
   expect(load().listDrafts()).toMatchObject(remaining);

@@ -2,7 +2,9 @@ import * as v from 'valibot';
 import { parseStored, type SafeStorage } from '../safeStorage.ts';
 import { RUN_PREFIX } from '../storage.ts';
 import {
+  type Conflict,
   contentSchema,
+  copyEntries,
   isStoredDraft,
   type RunSummary,
   type SavedContent,
@@ -10,6 +12,7 @@ import {
   type StoredDraft,
   summarySchema,
 } from './savedRun.ts';
+import { isIncluded } from './versionContents.ts';
 
 const DRAFT_PREFIX = 'draft.';
 
@@ -17,7 +20,7 @@ const DRAFT_PREFIX = 'draft.';
  * Identifies the version of a saved run that this tab last read or wrote. If local storage has a
  * different revision, another tab has changed the run.
  */
-export interface Version {
+export interface Version extends Pick<SavedContent, 'ownSteps'> {
   id: string;
   /**
    * A token that changes with each saved version of the run. It is null until the run is first
@@ -31,9 +34,6 @@ export interface Version {
  * closed (`tab`), or only until the page is reloaded (`page`).
  */
 export type Lifetime = 'device' | 'tab' | 'page';
-
-/** What another tab has done to a saved run while this tab has its own version of that run. */
-export type Conflict = 'changed' | 'deleted';
 
 /**
  * Stores the saved runs, exercise attempts and drafts. They are kept in local storage, which all
@@ -49,7 +49,17 @@ export interface RunStorage {
   get(id: string): SavedRun | undefined;
   /** Returns this tab's own copy of a saved run, or else the version in local storage. */
   getOwn(id: string): SavedRun | undefined;
+  /** Returns the version of a saved run that is in local storage. */
+  getRecord(id: string): SavedRun | undefined;
   findConflict(version: Version): Conflict | null;
+  /**
+   * Finds and marks the held versions. A version is held if this tab has the only copy of something
+   * that the user made in it, because its record was changed or deleted. The copy then stays until
+   * the user keeps or deletes it.
+   * @param shownId the id of the run on screen. Any other run becomes held only if the user has
+   *   worked on it in this tab and its record was changed, so deleting such a run leaves no copy.
+   */
+  findHeld(shownId: string): readonly SavedRun[];
   /**
    * Returns the saved runs and exercise attempts, without the drafts, most recently changed first.
    */
@@ -77,10 +87,12 @@ export interface RunStorage {
    * has that version, or if local storage has a different one.
    */
   copyToTab(version: Version): void;
-  remove(id: string): void;
+  /** Removes a run from local storage, but not this tab's copy of it. */
+  removeRecord(id: string): void;
+  removeCopy(id: string): void;
   /**
-   * Removes this tab's copies of all runs except those in `ids` and those that local storage has
-   * refused.
+   * Removes this tab's copies of all runs except those in `ids`, the held versions and those that
+   * local storage has refused.
    */
   keepCopies(ids: readonly (string | undefined)[]): void;
   /** Calls back when this tab has stored or removed a draft. */
@@ -99,6 +111,9 @@ export const findRunId = (key: string): string | null =>
  */
 const getRevision = ({ revision, editedAt }: Pick<SavedContent, 'revision' | 'editedAt'>) =>
   revision === undefined ? String(editedAt) : revision;
+
+/** Overrides that take the fields of a tab's own copy out of a run. */
+const NO_COPY_FIELDS = Object.fromEntries(Object.keys(copyEntries).map((key) => [key, undefined]));
 
 const newestFirst = (a: RunSummary, b: RunSummary): number => b.editedAt - a.editedAt;
 
@@ -164,7 +179,39 @@ export function createRunStorage(
   function findConflict({ id, revision }: Version): Conflict | null {
     const stored = read(device, id);
     if (stored) return stored.revision === revision ? null : 'changed';
-    return revision === null || isUnsaved(id) ? null : 'deleted';
+    const hasBeenStored = isUnsaved(id) ? copies.get(id)?.hadRecord : revision !== null;
+    return hasBeenStored ? 'deleted' : null;
+  }
+
+  /**
+   * Yields the records that may have everything of a version. Its own record comes first, because
+   * that usually has. Older records are left out, because there may be thousands.
+   */
+  function* listSuccessors({ id, editedAt }: SavedRun): Generator<SavedRun> {
+    const own = read(device, id);
+    if (own) yield own;
+    for (const other of device.keys().flatMap((key) => findRunId(key) ?? [])) {
+      const record = other === id ? undefined : read(device, other);
+      if (record && record.editedAt >= editedAt) yield record;
+    }
+  }
+
+  /** Returns why a copy is held, or undefined if it is not. */
+  function findReasonToHold(copy: SavedRun, isShown: boolean): Conflict | undefined {
+    const conflict = copy.revision === null ? null : findConflict(copy);
+    // A refused version is tried again, unless that would bring back a deleted run.
+    if (!copy.isSaved) return conflict === 'deleted' ? conflict : undefined;
+    const matters = isShown || copy.conflict || (conflict === 'changed' && copy.ownSteps);
+    if (!conflict || !matters || isIncluded(copy, listSuccessors(copy))) return undefined;
+    return conflict === 'deleted' ? (copy.conflict ?? conflict) : conflict;
+  }
+
+  function findHeld(shownId: string): readonly SavedRun[] {
+    for (const copy of copies.values()) {
+      const conflict = findReasonToHold(copy, copy.id === shownId);
+      if (conflict !== copy.conflict) putInTab(copy.id, { ...copy, conflict }, !copy.isSaved);
+    }
+    return [...copies.values()].filter(({ conflict }) => conflict);
   }
 
   /**
@@ -194,10 +241,10 @@ export function createRunStorage(
     if (copies.delete(id)) write(tab, id, null);
   }
 
-  const put = (id: string, content: SavedContent | null): boolean =>
+  const put = (id: string, content: SavedContent): boolean =>
     change(id, content, () => {
-      const isSaved = write(device, id, content && { ...content, isUnsaved: undefined });
-      if (isSaved || content === null) removeCopy(id);
+      const isSaved = write(device, id, { ...content, ...NO_COPY_FIELDS });
+      if (isSaved) removeCopy(id);
       return isSaved;
     });
 
@@ -205,7 +252,9 @@ export function createRunStorage(
     has: (id) => isUnsaved(id) || listKeys(id).some((key) => device.read(key) !== null),
     get,
     getOwn: (id) => copies.get(id) ?? read(device, id),
+    getRecord: (id) => read(device, id),
     findConflict,
+    findHeld,
     put,
     putInTab,
     listUnsaved,
@@ -221,13 +270,20 @@ export function createRunStorage(
     save(version, content) {
       if (findConflict(version)) {
         removeCopy(version.id);
-        version.id = newId();
+        Object.assign(version, { id: newId(), revision: null, ownSteps: 'all' });
       }
       const revision = newId();
       const isSaved = put(version.id, { ...content, revision });
       // A refused version keeps the revision of the one that it is to replace.
       if (isSaved || version.revision === null) version.revision = revision;
-      const isInTab = putInTab(version.id, { ...content, revision: version.revision }, !isSaved);
+      const copy = {
+        ...content,
+        ...NO_COPY_FIELDS,
+        revision: version.revision,
+        ownSteps: version.ownSteps,
+        hadRecord: !isSaved && read(device, version.id) !== undefined,
+      };
+      const isInTab = putInTab(version.id, copy, !isSaved);
       if (isSaved) return 'device';
       return isInTab ? 'tab' : 'page';
     },
@@ -235,10 +291,11 @@ export function createRunStorage(
       const stored = copies.get(id)?.revision === revision ? undefined : read(device, id);
       if (stored?.revision === revision) putInTab(id, stored);
     },
-    remove: (id) => void put(id, null),
+    removeRecord: (id) => void change(id, null, () => write(device, id, null)),
+    removeCopy: (id) => change(id, null, () => removeCopy(id)),
     keepCopies(ids) {
-      for (const { id, isSaved } of copies.values())
-        if (isSaved && !ids.includes(id)) removeCopy(id);
+      for (const { id, isSaved, conflict } of copies.values())
+        if (isSaved && !conflict && !ids.includes(id)) removeCopy(id);
     },
     onDraftChange: (listener) => void draftListeners.push(listener),
   };

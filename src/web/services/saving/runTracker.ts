@@ -11,6 +11,9 @@ import type { SavingEnvironment } from './savingEnvironment.ts';
 /** How many earlier runs Undo can return to, after other runs have been opened in their place. */
 const MAX_REPLACED = 10;
 
+const SEPARATE_DRAFT =
+  'Undone in a separate draft. The draft that was written in another tab is unchanged.';
+
 /**
  * The page's bookkeeping for one run: its storage id, its unsaved changes and the runs that it
  * replaced. Each run gets one when it is opened.
@@ -18,10 +21,11 @@ const MAX_REPLACED = 10;
 export interface TrackedRun extends Version {
   kind: RunKind;
   /**
-   * What has changed since the run was last stored: nothing (`none`), only requests from *Keep
-   * sending* (`sent`), or something that the user did (`acted`).
+   * What has changed since the run was last stored: nothing (`none`), or something that the user
+   * has just done (`acted`). Otherwise the change is `pending`, because it comes from *Keep sending*
+   * or because local storage has refused it.
    */
-  change: 'none' | 'sent' | 'acted';
+  change: 'none' | 'pending' | 'acted';
   /**
    * The runs that were open before this one, oldest first. Undo returns to them once this run's own
    * undo history is empty.
@@ -119,6 +123,7 @@ export function createRunTracker(
     revision: null,
     kind: 'run',
     change: 'none',
+    ownSteps: 'all',
     replaces: [],
     ...known,
   });
@@ -132,7 +137,7 @@ export function createRunTracker(
   let entering: TrackedRun | null = null;
 
   const isDeleted = ({ id, revision }: Version): boolean =>
-    deletedIds.has(id) || (revision !== null && !storage.has(id));
+    deletedIds.has(id) || (revision !== null && !storage.has(id) && !storage.getOwn(id)?.conflict);
   const listReplaced = (): readonly TrackedRun[] => open.replaces.filter((run) => !isDeleted(run));
   const isDraft = (): boolean => open.kind === 'draft';
   const hasActions = (): boolean => record.getCurrentRun().path.deviations.length > 0;
@@ -143,6 +148,10 @@ export function createRunTracker(
       state.undoable === 0 && state.branches.length === 1 && (!hasActions() || isNewRun(state))
     );
   }
+
+  const hasOnlyTypedLog = (): boolean =>
+    store.getState().scenario.playback?.typedLog !== undefined &&
+    session.getHistory().steps.redo.every(({ kind }) => kind === 'return');
 
   /**
    * Whether the open run counts as the user's own. A puzzle does not, and neither does a lesson
@@ -184,8 +193,44 @@ export function createRunTracker(
   function detach(run: TrackedRun): void {
     const copy = storage.getOwn(run.id);
     const isOwnCopy = copy?.revision === run.revision;
-    Object.assign(run, { id: newId(), revision: null });
+    Object.assign(run, { id: newId(), revision: null, ownSteps: 'all' });
     if (isOwnCopy) storage.putInTab(run.id, { ...copy, revision: null });
+  }
+
+  /**
+   * Frees a run's id for the version that the user is opening. This tab's other versions of that
+   * run get new ids, so that Undo can return to them and a held one stays.
+   */
+  function makeRoomFor({ id, revision }: Version, replaced: readonly TrackedRun[]): void {
+    const others = replaced.filter((run) => run.id === id && run.revision !== revision);
+    const own = storage.getOwn(id);
+    if (!own?.conflict || own.revision === revision) {
+      others.forEach(detach);
+      return;
+    }
+    const heldId = newId();
+    storage.putInTab(heldId, own);
+    storage.removeCopy(id);
+    for (const run of others) run.id = heldId;
+  }
+
+  /** Gives the open run a new id, so that its record stays as it is. */
+  function continueSeparately(): void {
+    // The record has no use for a refused version of which the user has undone every step.
+    if (!open.isPartial) storage.removeCopy(open.id);
+    Object.assign(open, { id: newId(), revision: null, ownSteps: 'all', isPartial: false });
+  }
+
+  /**
+   * Counts the undo steps that were made in this tab. If Undo goes beyond them, the run continues
+   * separately, because the tab that made the step may be asleep or closed.
+   */
+  function countOwnSteps(): void {
+    if (open.ownSteps === 'all') return;
+    open.ownSteps = (open.ownSteps ?? 0) + session.getHistory().getLastMove();
+    if (open.ownSteps >= 0) return;
+    continueSeparately();
+    if (isDraft()) queueMicrotask(() => session.notices.showToast(SEPARATE_DRAFT));
   }
 
   function enter<T>(run: TrackedRun, change: () => T): T {
@@ -202,6 +247,7 @@ export function createRunTracker(
     // A presented draft's run is restarted to show its solution or to undo a change, and still
     // presents that draft.
     const presents = scenario === store.getState().scenario ? left.presents : undefined;
+    const isNew = entering === null;
     const next = entering ?? create({ presents });
     entering = null;
     const isStartedAgain =
@@ -210,6 +256,9 @@ export function createRunTracker(
     const isKept = left !== next && isSandboxRun() && !isNothing;
     saveLeft(isKept);
     if (left === next) return;
+    // A typed log that is begun again before any action keeps its record, so it is listed once.
+    if (isNew && isStartedAgain && !isDeleted(left) && hasOnlyTypedLog())
+      Object.assign(next, { id: left.id, revision: left.revision, ownSteps: left.ownSteps });
     const [reopen, ui] = [session.keepRun(), exercise.ui.getState()];
     const isInStorage = left.revision !== null && (left.isPartial || session.isPartlyLoaded());
     left.reopen = isInStorage
@@ -219,17 +268,15 @@ export function createRunTracker(
           exercise.ui.setState(ui);
         };
     const replaced = [...left.replaces, ...(isKept ? [left] : [])];
-    // The user has opened another tab's version of this run. Detach this tab's version, so that
-    // Undo can return to it.
-    const { id, revision } = next.presents ?? next;
-    for (const run of replaced) if (run.id === id && run.revision !== revision) detach(run);
+    makeRoomFor(next.presents ?? next, replaced);
     left.replaces = [];
     open = next;
     setReplaced([...next.replaces, ...replaced]);
   });
   session.onChange(() => {
     // The user has acted in a partly replayed run, so it becomes a separate run with a new id.
-    if (open.isPartial) Object.assign(open, { id: newId(), revision: null, isPartial: false });
+    if (open.isPartial) continueSeparately();
+    countOwnSteps();
     deletedIds.delete(open.id);
     open.change = 'acted';
     if (open.presents) return;
@@ -239,7 +286,7 @@ export function createRunTracker(
     if (isMove && open.kind === 'run') open.kind = 'attempt';
   });
   store.subscribe(({ keepsSending, length }, before) => {
-    if (keepsSending && length > before.length && open.change === 'none') open.change = 'sent';
+    if (keepsSending && length > before.length && open.change === 'none') open.change = 'pending';
   });
   layout.subscribe(({ view }, before) => {
     if (isSandboxView(before.view) && !isSandboxView(view)) adopt();
@@ -252,7 +299,7 @@ export function createRunTracker(
     findSaved: (ids) =>
       ids.flatMap((id) => {
         const saved = storage.getOwn(id);
-        return saved ? [create({ id, revision: saved.revision })] : [];
+        return saved ? [create({ id, revision: saved.revision, ownSteps: saved.ownSteps })] : [];
       }),
     findKept: ({ id, revision }) =>
       [open, ...listReplaced().filter(({ reopen }) => reopen)].find(

@@ -84,8 +84,29 @@ export const summarySchema = v.object({
   isSolved: ignorable(v.boolean()),
 });
 
+const CONFLICTS = ['changed', 'deleted'] as const;
+
+/** What another tab has done to a saved run while this tab has its own version of that run. */
+export type Conflict = (typeof CONFLICTS)[number];
+
+/** The fields that only a tab's own copy of a saved run has. */
+export const copyEntries = {
+  /** Whether local storage has refused this version. */
+  isUnsaved: v.optional(v.boolean()),
+  /** Whether the run had a record in local storage when this version of it was refused. */
+  hadRecord: ignorable(v.boolean()),
+  /** Set while this is a held version (see `RunStorage.findHeld`). */
+  conflict: ignorable(v.picklist(CONFLICTS)),
+  /**
+   * How many of the latest undo steps were made in this tab. It is `all` if the run's record was
+   * begun in this tab, and missing if none of the steps is known to be this tab's.
+   */
+  ownSteps: ignorable(v.union([v.number(), v.literal('all')])),
+};
+
 export const contentSchema = v.object({
   ...summarySchema.entries,
+  ...copyEntries,
   ...viewEntries,
   /**
    * The run's current branch, encoded as the text of a link. It is missing for a playlist, and for

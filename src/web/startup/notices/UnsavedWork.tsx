@@ -1,10 +1,15 @@
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { isTooLarge } from '#engine/scenario/sharing/link/codec';
+import { ConfirmButton } from '../../components/buttons/ConfirmButton.tsx';
 import { DownloadDraftButton } from '../../components/buttons/DownloadDraftButton.tsx';
 import { useDownload } from '../../hooks/useDownload.ts';
 import { useSessionPart } from '../../hooks/useSession.ts';
-import { hasUnsavedWork, type SavingState } from '../../services/saving/runSaver.ts';
+import {
+  type HeldVersion,
+  hasUnsavedWork,
+  type SavingState,
+} from '../../services/saving/runSaver.ts';
 import { isStoredDraft } from '../../services/saving/savedRun.ts';
 import { unsavedTexts } from '../../services/storage.ts';
 import './notices.css';
@@ -12,7 +17,7 @@ import './notices.css';
 const loadRecentRuns = () => import('../../dialogs/recent-runs/RecentRunsDialog.tsx');
 
 /**
- * A warning that stays on every screen while any run, draft, progress or score could not be saved.
+ * A warning that stays on every screen while any run, draft, progress or score is not saved.
  */
 export function UnsavedWork(): ReactElement {
   const saving = useStore(useSessionPart('sharing').saving);
@@ -22,7 +27,8 @@ export function UnsavedWork(): ReactElement {
   const setShowsRuns = (showsRecentRuns: boolean): void => layout.setState({ showsRecentRuns });
   const close = (): void => setShowsRuns(false);
   const runs = useDownload(showsRuns ? loadRecentRuns : null, close);
-  const draft = saving.unsaved.find(isStoredDraft);
+  const [held] = saving.held;
+  const draft = held ? undefined : saving.unsaved.find(isStoredDraft);
   const [title, advice] = describeUnsaved(saving);
   return (
     <>
@@ -38,9 +44,13 @@ export function UnsavedWork(): ReactElement {
             </div>
             <div className="problem-actions">
               {draft && <DownloadDraftButton draft={draft} />}
-              <button type="button" className="button" onClick={() => setShowsRuns(true)}>
-                Recent runs…
-              </button>
+              {held ? (
+                <HeldVersionButtons key={held.id} id={held.id} />
+              ) : (
+                <button type="button" className="button" onClick={() => setShowsRuns(true)}>
+                  Recent runs…
+                </button>
+              )}
             </div>
           </div>
         </div>
@@ -50,7 +60,32 @@ export function UnsavedWork(): ReactElement {
   );
 }
 
-function describeUnsaved({ unsaved, failure }: SavingState): [title: string, advice: string] {
+function HeldVersionButtons({ id }: Pick<HeldVersion, 'id'>): ReactElement {
+  const { keepVersion, deleteOwnVersion } = useSessionPart('sharing');
+  return (
+    <>
+      <button type="button" className="button" onClick={() => keepVersion(id)}>
+        Keep this version
+      </button>
+      <ConfirmButton
+        label="Delete it…"
+        question="Delete this version for good?"
+        confirmLabel="Delete this version"
+        onConfirm={() => deleteOwnVersion(id)}
+      />
+    </>
+  );
+}
+
+function describeUnsaved({ held, unsaved, failure }: SavingState): [title: string, advice: string] {
+  const [version] = held;
+  if (version)
+    return [
+      'This tab has a version that is not saved',
+      version.conflict === 'changed'
+        ? `Another tab has changed “${version.title}”.`
+        : `“${version.title}” is no longer stored in this browser.`,
+    ];
   if (failure)
     return [
       'A run is not saved',
