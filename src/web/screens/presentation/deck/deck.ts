@@ -44,6 +44,18 @@ export function getDeck(page: PageSession, maxStops = 0): Deck {
   return { title: getDraftTitle(page, page.draft.getState()), playlist: null, slides };
 }
 
+/**
+ * Whether the deck with this playlist must not be saved or printed, because it plays a shown
+ * solution. A run without a playlist gets a slide for each stop, so also for the solution's moves.
+ */
+export function withholdsDeck(
+  { sharing, exercise }: PageSession,
+  playlist: Deck['playlist'],
+): boolean {
+  if (playlist) return sharing.withholdsLesson();
+  return exercise.findSolutionStart() !== null && !sharing.includesPrivateParts.getState();
+}
+
 function recordDraft(page: PageSession): LoadedPlaylist {
   const { scenario } = runGeneratorToEnd(startLessonRecording(page, page.draft.getState()));
   return { title: scenario.title, slides: getScenarioSlides(scenario, null) };

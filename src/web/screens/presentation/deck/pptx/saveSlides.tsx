@@ -10,7 +10,13 @@ import { WITHHELD_SOLUTION } from '../../../../services/url/runLinks.ts';
 import { SHEET_SIZE, waitUntilDrawn } from '../../../../slides/Sheet.tsx';
 import { getSpeakerNotes } from '../../lecture/slideExtras.ts';
 import { DeckSheet } from '../DeckSheet.tsx';
-import { type DeckPage, getDeck, getDeckPages, getPresentedQuestions } from '../deck.ts';
+import {
+  type DeckPage,
+  getDeck,
+  getDeckPages,
+  getPresentedQuestions,
+  withholdsDeck,
+} from '../deck.ts';
 import { findRunStops } from '../runStops.ts';
 import { FIRST_RANGE, MAX_SLIDES, type SlideRange } from '../slideRange.ts';
 import { slideSaving } from '../slideSaving.ts';
@@ -60,12 +66,8 @@ async function saveDeck(
 ): Promise<string> {
   saving.showProgress('Finding the slides', null);
   const { title, playlist } = getDeck(page);
-  if (page.sharing.withholdsLesson())
-    return `The lesson cannot be saved as slides: ${WITHHELD_SOLUTION.reason}.`;
-  // A run without slides gets one for each stop, which includes the moves of a shown solution.
-  const hasMoves = !playlist && page.exercise.findSolutionStart() !== null;
-  if (hasMoves && !page.sharing.includesPrivateParts.getState())
-    return 'The solution is showing. Start over, or include solutions in Share.';
+  if (withholdsDeck(page, playlist))
+    return `The deck cannot be saved: ${WITHHELD_SOLUTION.reason}.`;
   const [shared, asked] = [
     playlist && toSharedPlaylist(page, playlist),
     getPresentedQuestions(page),
