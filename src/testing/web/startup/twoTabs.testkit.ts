@@ -254,7 +254,8 @@ export async function driveTwoTabs(
     own.tab.focus();
     const [storage, ids] = [{ ...localStorage }, [...readRecords().keys()]];
     const { scenario, undoable } = own.tab.state();
-    const [actions, storedActions] = [getActions(own.tab), listStoredActions()];
+    const actions = getActions(own.tab);
+    const storedActions = step[0] === 'undo' ? listStoredActions() : [];
     const next = await take(own, step);
     seats[index] = next;
     await next.tab.rest();
