@@ -62,6 +62,9 @@ interface Seat {
  */
 const SECRET = 7700;
 
+/** Frees local storage again while a step has filled it. A sequence that fails leaves it set. */
+let freeStorage: (() => void) | null = null;
+
 const readRecords = () =>
   new Map(
     Object.entries(localStorage).flatMap(([key, text]) => {
@@ -148,7 +151,8 @@ export async function driveTwoTabs(
   read: (tab: Tab) => unknown,
 ): Promise<void> {
   let erasures = 0;
-  let freeStorage: (() => void) | null = null;
+  freeStorage?.();
+  freeStorage = null;
   const seat = (tab: Tab, made = new Set<string>()): Seat => ({ tab, erasures, rows: [], made });
   /** The actions that the user has made in any tab, as JSON. */
   const madeAnywhere = new Set<string>();
