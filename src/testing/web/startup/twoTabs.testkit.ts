@@ -52,7 +52,7 @@ interface Seat {
   /** How many times *Erase everything* had been used when this tab's page was loaded. */
   erasures: number;
   rows: readonly { id: string; revision: string | null; isSaved: boolean }[];
-  /** The actions that the user has made in this tab, as JSON. */
+  /** The items of `listStoredActions` that this tab has stored. */
   made: Set<string>;
 }
 
@@ -120,11 +120,17 @@ function expectStoredOrMarked(tab: Tab): void {
   expect(stored, 'what is shown without a mark').toContainEqual(actions);
 }
 
-/** Returns the actions of all stored runs, as JSON. */
+/**
+ * Returns each action of each stored run, as its run's id and its JSON. Deliveries are left out,
+ * because playing PMMC adds some that are not the user's.
+ */
 const listStoredActions = () =>
-  [...readRecords().values()]
-    .flatMap(listBranchActions)
-    .flatMap((actions) => actions.map((action) => JSON.stringify(action)));
+  [...readRecords()].flatMap(([id, record]) =>
+    listBranchActions(record)
+      .flat()
+      .filter(({ happening }) => happening.type !== 'deliver')
+      .map((action) => `${id} ${JSON.stringify(action)}`),
+  );
 
 /**
  * Finds the test's typed secrets in a tab, its history and the storage. For each, it returns how
@@ -154,14 +160,6 @@ export async function driveTwoTabs(
   freeStorage?.();
   freeStorage = null;
   const seat = (tab: Tab, made = new Set<string>()): Seat => ({ tab, erasures, rows: [], made });
-  /** The actions that the user has made in any tab, as JSON. */
-  const madeAnywhere = new Set<string>();
-
-  function noteActions({ tab, made }: Seat, earlier: ReturnType<typeof getActions>): void {
-    const known = new Set(earlier.map((action) => JSON.stringify(action)));
-    for (const action of getActions(tab).map((one) => JSON.stringify(one)))
-      if (!known.has(action)) for (const set of [made, madeAnywhere]) set.add(action);
-  }
 
   async function typeSecret({ tab, erasures }: Seat): Promise<void> {
     const isEditor = tab.shown().view === 'write';
@@ -249,8 +247,9 @@ export async function driveTwoTabs(
   first.session.playback.setKeepSending(false);
   const seats = [seat(first)];
   await typeSecret(seats[0] as Seat);
-  noteActions(seats[0] as Seat, []);
   await first.rest();
+  let storedActions = listStoredActions();
+  for (const action of storedActions) seats[0]?.made.add(action);
   seats.push(seat(await openOtherTab('')));
 
   for (const [index, step] of turns) {
@@ -258,8 +257,6 @@ export async function driveTwoTabs(
     own.tab.focus();
     const [storage, ids] = [{ ...localStorage }, [...readRecords().keys()]];
     const { scenario, undoable } = own.tab.state();
-    const actions = getActions(own.tab);
-    const storedActions = step[0] === 'undo' ? listStoredActions() : [];
     const next = await take(own, step);
     seats[index] = next;
     await next.tab.rest();
@@ -275,10 +272,12 @@ export async function driveTwoTabs(
       expect([...readRecords().keys()], 'the records').toEqual(expect.arrayContaining(ids));
     const hasActed = next.tab.state().scenario === scenario && next.tab.state().undoable > undoable;
     if (hasActed) expect(next.tab.session.sharing.saving.getState().conflict ?? null).toBeNull();
-    if (hasActed) noteActions(next, actions);
+    const earlier = storedActions;
+    storedActions = listStoredActions();
+    for (const action of storedActions) if (!earlier.includes(action)) next.made.add(action);
     if (step[0] === 'undo') {
-      const others = storedActions.filter((one) => madeAnywhere.has(one) && !own.made.has(one));
-      expect(listStoredActions(), 'what other tabs made').toEqual(expect.arrayContaining(others));
+      const others = earlier.filter((one) => !own.made.has(one));
+      expect(storedActions, 'what other tabs made').toEqual(expect.arrayContaining(others));
     }
     expectStoredOrMarked(next.tab);
   }
