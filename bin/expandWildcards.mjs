@@ -1,4 +1,5 @@
 import { existsSync, globSync } from 'node:fs';
+import { matchesGlob, normalize } from 'node:path';
 
 const WILDCARD = /[*?]/;
 
@@ -15,9 +16,25 @@ export function expandWildcards(paths) {
 /** @param {string} path */
 function expand(path) {
   if (existsSync(path) || !WILDCARD.test(path)) return [path];
-  // Only `*` and `?` are wildcards, so the rest of the glob syntax is switched off. Node has no way
-  // to escape an opening brace, so any one character matches in its place.
-  const pattern = path.replace(/[[(]/g, '[$&]').replaceAll('{', '?').replace(/\*+/g, '*');
-  const matches = globSync(pattern, { followSymlinks: true }).sort();
+  // Node has no way to escape an opening brace. So any one character matches in its place, and the
+  // names that have another character there are dropped afterwards.
+  const hasBraces = (/** @type {string} */ match) =>
+    !path.includes('{') || matchesGlob(maskBraces(match), toGlob(maskBraces(normalize(path))));
+  const matches = globSync(toGlob(path).replaceAll('{', '?'), { followSymlinks: true })
+    // A dangling link is listed, but does not exist.
+    .filter((match) => existsSync(match) && hasBraces(match))
+    .sort();
   return matches.length > 0 ? matches : [path];
 }
+
+/**
+ * Switches off the glob syntax other than `*`, `?` and braces.
+ * @param {string} path
+ */
+const toGlob = (path) => path.replace(/[[(]/g, '[$&]').replace(/\*+/g, '*');
+
+/**
+ * Replaces each opening brace with a character that no file name contains.
+ * @param {string} path
+ */
+const maskBraces = (path) => path.replaceAll('{', '\0');

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, symlinkSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCli, runCliJson } from '#testing/cli/runCli.testkit';
 import { expandWildcards } from '../../bin/expandWildcards.mjs';
@@ -26,6 +26,20 @@ test('a wildcard matches a link to a folder, as it does in a shell', () => {
   expect(expandWildcards([join(folder, '*', '*.txt')])).toEqual(
     ['a', 'b', 'c'].map((name) => join(folder, name, '1.txt')),
   );
+});
+
+test('a wildcard skips a dangling link', () => {
+  const folder = writeFolder({ 'a.json': '' });
+  symlinkSync(join(folder, 'nowhere'), join(folder, 'latest.json'), 'junction');
+  expect(expandWildcards([join(folder, '*.json')])).toEqual([join(folder, 'a.json')]);
+});
+
+test('a brace in a pattern matches only a brace', () => {
+  const folder = writeFolder({ 'hw{3}/a{.txt': '', 'hw{3}/b.txt': '', 'hwx3}/a.txt': '' });
+  for (const start of [folder, relative('.', folder), `${folder}/.`])
+    expect(expandWildcards([`${start}/hw{3}/*`]).map((path) => relative(folder, path))).toEqual(
+      ['a{.txt', 'b.txt'].map((name) => join('hw{3}', name)),
+    );
 });
 
 test.each(['[ab]', '{a,b}', '+(a)', '!a', '#a'])('%s in a pattern is part of a name', (name) => {
