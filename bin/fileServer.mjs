@@ -59,7 +59,8 @@ export function sendFile(file, response) {
 }
 
 /**
- * The path of the requested file, or '' if it lies outside the folder.
+ * The path of the requested file, or '' if it lies outside the folder. An address that ends in a
+ * slash names the `index.html` there.
  * @param {string} folder
  * @param {string} address
  */
@@ -67,8 +68,7 @@ function fileAt(folder, address) {
   try {
     // After two slashes, a URL would have a host.
     const { pathname } = new URL(address.replace(/^\/+/, '/'), 'http://localhost');
-    const file = join(folder, decodeURIComponent(pathname));
-    if (file === join(folder, sep)) return join(folder, 'index.html');
+    const file = join(folder, decodeURIComponent(pathname).replace(/\/$/, '/index.html'));
     return file.startsWith(folder + sep) ? file : '';
   } catch {
     return '';

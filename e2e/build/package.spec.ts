@@ -67,6 +67,9 @@ test.describe('installed from a packed file', () => {
     expect(headers['content-security-policy']).toContain("default-src 'none'");
     expect(JSON.stringify(headers), 'any site may embed it').not.toContain('frame');
     await expect(page.getByRole('region', { name: 'Log', exact: true })).toBeVisible();
+    const contents = await (await page.request.get('manual/index.html')).text();
+    expect(contents).toContain('<h1');
+    expect(await (await page.request.get('manual/')).text()).toBe(contents);
     // The second file exists, but outside the served folder.
     for (const path of ['none.json', '..%2fpackage.json'])
       expect((await page.request.get(path)).status()).toBe(404);
