@@ -102,6 +102,23 @@ test('a pasted correct trace has no violations; a malformed one names the bad li
   await expect(page.getByText(/^line 100: "kind": expected one of/)).toBeVisible();
 });
 
+test('an error names its file, and does not follow the user to the sandbox', async ({ page }) => {
+  const bad = { name: 'bad.log', mimeType: 'text/plain', buffer: Buffer.from('hello') };
+  const error = page.getByText('bad.log cannot be opened');
+  // The sandbox has no run of the user's on the first visit, and has one on the second.
+  await page.goto('/#view=check');
+  for (const _visit of [1, 2]) {
+    await page.locator(files).first().setInputFiles(bad);
+    await expect(error).toBeVisible();
+    await page.getByRole('banner').getByText('Sandbox', { exact: true }).click();
+    const put = new Paxoscope(page).button('Put');
+    await expect(put).toBeVisible();
+    await expect(error).toBeHidden();
+    await put.click();
+    await page.getByRole('banner').getByText('Check your lab', { exact: true }).click();
+  }
+});
+
 test('a violation that needs a complete log is only possible until the user marks the log complete', async ({
   page,
 }) => {

@@ -76,6 +76,7 @@ export function createScreenActions({
   async function showSandbox(): Promise<void> {
     const { view } = layout.getState();
     const before = session.record.getCurrentRun().run;
+    const earlier = session.store.getState().problem;
     const isInSandbox = isSandboxView(view) && view !== 'write';
     if (isInSandbox && imported.getState()) imported.setState(null, true);
     else if (tracker.isSandboxRun()) {
@@ -88,7 +89,8 @@ export function createScreenActions({
       const { problem } = session.store.getState();
       if (session.record.getCurrentRun().run !== before || layout.getState().view !== view) return;
       await openSandbox();
-      if (problem) session.notices.report(problem);
+      // Opening a run clears the problem, but the user must still learn why theirs was not restored.
+      if (problem && problem !== earlier) session.notices.report(problem);
     }
   }
 

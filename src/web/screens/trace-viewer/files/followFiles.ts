@@ -7,6 +7,7 @@ import { loadFilePatterns } from '../../../services/trace/savedPatterns.ts';
 import type { AwaitedFiles, ImportedContent } from '../../../services/trace/traceState.ts';
 import { checkInput, checkNewFiles, type LoadContext, readFiles } from './loadTrace.ts';
 import type { ImportPage } from './openImportedFiles.ts';
+import { reportUntilLeft } from './reportUntilLeft.ts';
 
 export interface WatchedFile {
   readonly name: string;
@@ -51,9 +52,13 @@ const IDLE_FACTOR = 2;
  * Resolves when the user opens something else.
  */
 export async function followFiles(page: ImportPage, source: WatchedFileSource): Promise<void> {
-  const { imported, checker, notices } = page;
+  const { imported, checker } = page;
   const controller = new AbortController();
-  const context = { checker, notices, signal: controller.signal };
+  const context: LoadContext = {
+    checker,
+    report: (problem) => reportUntilLeft(page, problem),
+    signal: controller.signal,
+  };
   page.playback.pause();
   imported.setState({ ...awaitFiles([], null), watch: { version: '' } }, true);
   const unsubscribe = imported.subscribe((content) => content?.watch || controller.abort());

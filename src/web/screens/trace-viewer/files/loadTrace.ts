@@ -22,7 +22,8 @@ import type {
 } from '../../../services/trace/traceState.ts';
 import type { JobOptions } from '../../../services/trace/workerChecker.ts';
 
-export type LoadContext = Pick<PageSession, 'checker' | 'notices'> & JobOptions;
+export type LoadContext = Pick<PageSession, 'checker'> &
+  JobOptions & { report(problem: Problem): void };
 
 export interface LoadFailure {
   readonly type: 'failure';
@@ -30,6 +31,10 @@ export interface LoadFailure {
   /** What kind of file it turned out to be, if it is not a trace. */
   readonly fileKind?: FileKind | null;
 }
+
+/** Returns the title of an error, which names the files. Pasted text has no name. */
+const describeUnopened = (files: readonly { name: string }[]): string =>
+  `${files.map(({ name }) => name).join(', ') || 'This'} cannot be opened`;
 
 type CheckResult = OpenedTrace | UnrecognizedLog | LoadFailure;
 
@@ -44,14 +49,15 @@ export async function readFiles(
   const read = await context.checker.run('read', blobs, context);
   if (read.ok) return { type: 'read', files: read.files };
   const { file, fileKind, reason } = read;
-  const title = `${file || 'This'} cannot be opened`;
+  const title = describeUnopened(file === null ? blobs : [{ name: file }]);
   const [only, ...others] = blobs;
   if (fileKind !== 'history' || !only || others.length > 0)
     return { type: 'failure', problem: { title, reason }, fileKind };
   const document = await readDocument(only.blob);
   if (!document.ok) return { type: 'failure', problem: { title, reason: document.reason } };
   const opened = openHistory(document.text);
-  return 'problem' in opened ? { type: 'failure', ...opened } : opened.history;
+  if (!('problem' in opened)) return opened.history;
+  return { type: 'failure', problem: { ...opened.problem, ...(only.name && { title }) } };
 }
 
 let lastId = 0;
@@ -75,7 +81,7 @@ export async function checkNewFiles(
       return await checkInput(context, input, options);
     } catch (error) {
       if (!(error instanceof SlowPatternError)) throw error;
-      context.notices.report(describeSlowPattern(error));
+      context.report(describeSlowPattern(error));
       forget();
       return null;
     }
@@ -118,7 +124,7 @@ export async function checkInput(
     case 'invalid':
       return {
         type: 'failure',
-        problem: { title: 'This cannot be opened', reason: outcome.reason },
+        problem: { title: describeUnopened(files), reason: outcome.reason },
       };
   }
 }

@@ -10,10 +10,11 @@ import {
   type LoadContext,
   readFiles,
 } from './loadTrace.ts';
+import { reportUntilLeft } from './reportUntilLeft.ts';
 
 export type ImportPage = Pick<
   PageSession,
-  'imported' | 'checker' | 'checkProgress' | 'notices' | 'playback'
+  'imported' | 'checker' | 'checkProgress' | 'notices' | 'playback' | 'store' | 'layout'
 >;
 
 /**
@@ -40,7 +41,7 @@ export function openImportedFiles(
       page.imported.setState(result, true);
     } else {
       const isScenario = result.fileKind === 'scenario' && files.length === 1;
-      page.notices.report(isScenario ? scenarioProblem : result.problem);
+      context.report(isScenario ? scenarioProblem : result.problem);
     }
   });
 }
@@ -59,7 +60,7 @@ export function recheckTrace(
     const { watch } = shown;
     const isStale = watch?.version === null;
     const result = await checkInput(context, { ...shown, ...changes }, { isStale });
-    if (result.type === 'failure') return page.notices.report(result.problem);
+    if (result.type === 'failure') return context.report(result.problem);
     if (changes.patterns && result.patterns !== changes.patterns)
       page.notices.showToast('Those patterns match no line, so a built-in format was used.');
     else if (changes.patterns && result.type === 'trace') {
@@ -81,9 +82,11 @@ type ShowProgress = (label: string, fraction: number | null) => void;
  * Closing the imported files cancels it too.
  */
 async function runWithProgress(
-  { checker, checkProgress, imported, notices }: ImportPage,
+  page: ImportPage,
   task: (context: LoadContext, showProgress: ShowProgress) => Promise<void>,
 ): Promise<void> {
+  const { checker, checkProgress, imported, notices } = page;
+  const report = (problem: Problem) => reportUntilLeft(page, problem);
   checkProgress.getState()?.cancel();
   notices.report(null);
   const controller = new AbortController();
@@ -96,13 +99,13 @@ async function runWithProgress(
     checkProgress.setState(null, true);
   }
   try {
-    await task({ checker, notices, signal }, (label, fraction) => {
+    await task({ checker, report, signal }, (label, fraction) => {
       if (!signal.aborted) checkProgress.setState({ label, fraction, cancel }, true);
     });
   } catch (error) {
-    if (error instanceof SlowPatternError) notices.report(describeSlowPattern(error));
+    if (error instanceof SlowPatternError) report(describeSlowPattern(error));
     else if (!signal.aborted)
-      notices.report({ title: 'The check failed', reason: (error as Error).message });
+      report({ title: 'The check failed', reason: (error as Error).message });
   } finally {
     cancel();
   }
