@@ -40,16 +40,41 @@ test('a student’s own patterns are entered, previewed, checked and saved', asy
   await expect(patterns).toHaveValue(/^promise .*\naccepted /);
 });
 
-test('naming the fields of %v clears a false violation, and the names stay with their file', async ({
+test('one click says which number of a %v struct is the instance, for this file only', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  const log = logOf(
+    ...['AcceptArgs {1 0 x}', 'DecidedArgs {1 0 x}'].map((struct) => `0 -> 1 ${struct}`),
+    ...['AcceptArgs {2 0 y}', 'DecidedArgs {2 0 y}'].map((struct) => `2 -> 1 ${struct}`),
+  );
+  const verdict = scope.panel('Verdict');
+  await page.locator(files).setInputFiles(log);
+  await expect(verdict).toContainText('Which number is the instance?');
+  await expect(verdict).toContainText('line 2 prints no field names: AcceptArgs {1 0 x}');
+  await expect(scope.panel('Lines')).toBeHidden();
+  await scope.button('Instance 0, ballot 1, value x').click();
+  await expect(verdict).toContainText('Safety violated');
+  await expect(
+    verdict.getByText('AcceptArgs {N Seq V}, DecidedArgs {N Seq V}').first(),
+  ).toBeVisible();
+
+  await page.locator(files).setInputFiles({ ...log, name: 'other.log' });
+  await expect(verdict).toContainText('Which number is the instance?');
+  await page.reload();
+  await page.locator(files).setInputFiles(log);
+  await expect(verdict).toContainText('Safety violated');
+});
+
+test('the fields of %v can be named in the editor, and the names stay with their file', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   const log = logOf('1 -> 0 PrepareReply {1 4 7 true}', '1 -> 2 AcceptReply {1 3 5 true}');
   await page.locator(files).setInputFiles(log);
-  await expect(scope.panel('Verdict')).toContainText('although it has promised');
-  await scope.openCheckDetails();
-  await expect(page.getByText('Each struct begins with the instance')).toBeVisible();
+  await expect(scope.panel('Verdict')).toContainText('Which number is the instance?');
   await scope.button('Name the fields…').click();
   const patterns = page.getByRole('textbox', { name: /One pattern per line/ });
   await patterns.fill(
@@ -57,7 +82,7 @@ test('naming the fields of %v clears a false violation, and the names stay with 
   );
   await expect(page.getByText('Understood 2 of 4 lines.')).toBeVisible();
   await scope.button('Check the log').click();
-  await expect(scope.panel('Verdict')).toContainText('Inconclusive');
+  await expect(scope.panel('Verdict')).toContainText('Agreement could not be checked');
 
   await page.goto(`/#lines=${encodeURIComponent('promise other')}&view=bench`);
   await page.reload();

@@ -26,7 +26,8 @@ const IDLE_FACTOR = 2;
 function getFinding(line: CheckLine): string {
   if (line.verdict === 'invalid') return line.message;
   const { verdict, title, violations, reasons, testResult, notes, validity } = line;
-  const remarks = [notes.length, validity.unstarted];
+  const answers = reasons[0]?.choices?.map(({ pattern }) => pattern);
+  const remarks = [notes.length, validity.unstarted, answers];
   return JSON.stringify([verdict, title, violations, reasons[0]?.code, testResult, remarks]);
 }
 

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { checkFiles } from './checkFiles.ts';
-import { CUSTOM_STRUCTS_PRESET } from './lines/lineRulePresets.ts';
 import { findClosestPreset } from './lines/previewPatterns.ts';
 import { isNetworkMessage, LOG_FORMATTERS, toLogFiles } from './studentLogs.testkit.ts';
 import { getLineNumberInFile } from './trace.ts';
@@ -116,7 +115,7 @@ describe.each(Object.entries(LOG_FORMATTERS))('a log, %s, is opened as it is', (
 
 describe('structs that are printed with %v', () => {
   const fields = 'PrepareReply {Me Seq N Err Na Va}\nAcceptReply {Me Seq N Err V Done}';
-  const kept = { patterns: `${CUSTOM_STRUCTS_PRESET.rules}\n${fields}` };
+  const kept = { patterns: fields };
   const log = (vote: string) => [
     {
       name: 'lab.log',

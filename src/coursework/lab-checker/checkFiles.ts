@@ -8,8 +8,16 @@ import { parseEntriesWithRules } from './lines/readLines.ts';
 import { findSuspectLines } from './lines/suspectLines.ts';
 import { isDslabsLog } from './lines/testOutput.ts';
 import { type DeclaredAcceptors, parseAcceptorList } from './runs/declaredCluster.ts';
-import { type ImportedRun, type ImportResult, parseLogFiles } from './runs/parseLog.ts';
+import {
+  type ImportedLog,
+  type ImportedRun,
+  type ImportResult,
+  mapRuns,
+  parseLogFiles,
+} from './runs/parseLog.ts';
 import { MAX_IMPORTED_PEERS } from './runs/peers.ts';
+import { type FieldOrder, type FieldOrders, findFieldOrders } from './structs/fieldOrders.ts';
+import { checkInFieldOrders } from './verdict/compareFieldOrders.ts';
 import { type CheckedLog, checkLog } from './verdict/verdict.ts';
 import type { InputGap } from './verdict/verdictText.ts';
 import { countNotUnderstood } from './verdict/verdictText.ts';
@@ -52,7 +60,13 @@ export type CheckOutcome =
    * The files were parsed and checked. `patterns` has the line patterns that parsed them, or null
    * if they are JSON.
    */
-  | { readonly type: 'checked'; readonly log: CheckedLog; readonly patterns: string | null }
+  | {
+      readonly type: 'checked';
+      readonly log: CheckedLog;
+      readonly patterns: string | null;
+      /** The lines of patterns that would name the fields of the structs that `patterns` leaves out. */
+      readonly structPatterns: readonly string[];
+    }
   /**
    * The files could not be checked. Custom line patterns might parse `unrecognized` files, but not
    * `invalid` ones.
@@ -104,7 +118,7 @@ function checkAsWritten(
     const reason = `--acceptors: expected peers such as 2,3,4, or their number, 1 to ${MAX_IMPORTED_PEERS}`;
     return { type: 'invalid', reason };
   }
-  const { result, patterns } = parseFiles(files, options, acceptors, guard);
+  const { result, patterns, fields } = parseFiles(files, options, acceptors, guard);
   if (!result.ok) {
     const { line, reason, isLog } = result;
     const advice = isLog && adviseOnTestOutput(files);
@@ -115,11 +129,10 @@ function checkAsWritten(
     };
   }
   const correct = (run: ImportedRun, i: number) => applyCorrection(run, options.corrections?.[i]);
-  const runs = result.runs.map(correct);
-  const listOtherOrders = () =>
-    (result.listOtherOrders?.() ?? []).map((read) => (i: number) => correct(read(i), i));
   const gaps: InputGap[] = options.isStale ? [{ type: 'stale' }] : [];
-  return { type: 'checked', log: checkLog({ ...result, runs, listOtherOrders }, gaps), patterns };
+  const check = (log: ImportedLog) => checkLog(mapRuns(log, correct), gaps);
+  const log = fields ? checkInFieldOrders(result, fields, fields.parse, check) : check(result);
+  return { type: 'checked', log, patterns, structPatterns: fields?.orders[0].patterns ?? [] };
 }
 
 /**
@@ -131,17 +144,23 @@ export function parseFilesWithPatterns(
   patterns: string,
   guard: PatternGuard,
   acceptors: DeclaredAcceptors | null = null,
-): ImportResult {
+): ParsedFiles {
   probePatterns(files, patterns, guard);
   const rules = parseLineRules(patterns);
-  const read = (text: string, suspectLines?: readonly number[]) =>
-    parseEntriesWithRules(text, rules, suspectLines);
-  return parseLogFiles(files, read, 'some', acceptors);
+  function parse({ structs }: FieldOrder): ImportResult {
+    const read = (text: string, suspectLines?: readonly number[]) =>
+      parseEntriesWithRules(text, { ...rules, structs }, suspectLines);
+    return parseLogFiles(files, read, 'some', acceptors);
+  }
+  const fields = { ...findFieldOrders(files, rules), parse };
+  return { result: parse(fields.orders[0]), patterns, fields };
 }
 
 interface ParsedFiles {
+  /** The log. If its structs have no field names, it is read in the first order of `fields`. */
   readonly result: ImportResult;
   readonly patterns: string | null;
+  readonly fields?: FieldOrders & { parse(order: FieldOrder): ImportResult };
 }
 
 function parseFiles(
@@ -150,23 +169,24 @@ function parseFiles(
   acceptors: DeclaredAcceptors | null,
   guard: PatternGuard,
 ): ParsedFiles {
-  const parseWith = (patterns: string): ParsedFiles => {
-    return { result: parseFilesWithPatterns(files, patterns, guard, acceptors), patterns };
-  };
+  const parseWith = (patterns: string) => parseFilesWithPatterns(files, patterns, guard, acceptors);
   const withChosen = chosen ? parseWith(chosen) : null;
   if (withChosen && isRecognized(withChosen.result)) return withChosen;
   const parseAsJson = () => ({ result: importTraceFiles(files, acceptors), patterns: null });
   const asJson = files.some(mayHoldJson) ? parseAsJson() : null;
   if (asJson && isRecognized(asJson.result)) return asJson;
   let best = null as ParsedFiles | null;
-  const presets = LINE_RULE_PRESETS.filter(({ isTemplate }) => !isTemplate);
-  for (const patterns of [...candidatePatterns, ...presets.map(({ rules }) => rules)]) {
+  // Patterns that were written for another log are only a guess at the order of this log's fields,
+  // so a built-in format that understands as many lines replaces them.
+  const isGuess = ({ patterns }: ParsedFiles) => parseLineRules(patterns ?? '').structs.size > 0;
+  for (const patterns of [...candidatePatterns, ...LINE_RULE_PRESETS.map(({ rules }) => rules)]) {
     const parsed = parseWith(patterns);
     if (!parsed.result.ok && parsed.result.isOptionWrong && !best?.result.ok) best = parsed;
-    if (countUnderstood(parsed.result) > countUnderstood(best?.result)) best = parsed;
+    const gain = countUnderstood(parsed.result) - countUnderstood(best?.result);
+    if (gain > 0 || (gain === 0 && best && isGuess(best))) best = parsed;
     const isPreset = !candidatePatterns.includes(patterns);
     if (isPreset && understandsMostLines(parsed.result)) break;
-    if (best?.result.ok && countNotUnderstood(best.result.lineStats) === 0) break;
+    if (best?.result.ok && countNotUnderstood(best.result.lineStats) === 0 && !isGuess(best)) break;
   }
   // If nothing is recognized, the reason is why the text is not JSON.
   return best ?? asJson ?? parseAsJson();

@@ -104,7 +104,7 @@ export const LOG_FORMATTERS: Readonly<Record<string, (line: Line) => string>> = 
     ].join('');
     return inGo(line, printed);
   },
-  'Go, "%d -> %d %T %v" of {Seq, N, V}': (line) => {
+  'Go, "%d -> %d %T %v"': (line) => {
     const [round, owner] = ballotIn(line);
     const value = line.value === undefined ? '' : ` ${line.value}`;
     const printed = `${line.slot ?? line.seq ?? 0} ${Number(round) * 10 + Number(owner)}${value}`;

@@ -9,6 +9,7 @@ import {
 } from '#testing/engine/scenario/interactiveRuns.testkit';
 import { testCases } from '#testing/lib/cases.testkit';
 import { arbitraryNetwork } from '#testing/random/randomRun.testkit';
+import { parseFilesWithPatterns } from '../checkFiles.ts';
 import { checkImportedTrace } from '../properties/checkTrace.ts';
 import { type ImportResult, parseLogFiles } from '../runs/parseLog.ts';
 import {
@@ -31,10 +32,8 @@ const entriesOf = (text, rules) =>
 function readAs(name: string, text: string): ImportResult {
   const files = toLogFiles(name, text);
   if (name === JSON_LINES_FORMAT || name === FILE_PER_SERVER_FORMAT) return parseLogFiles(files);
-  const rules = parseLineRules(
-    LINE_RULE_PRESETS.find((preset) => preset.name === name)?.rules ?? '',
-  );
-  return parseLogFiles(files, (it) => parseEntriesWithRules(it, rules), 'some');
+  const rules = LINE_RULE_PRESETS.find((preset) => preset.name === name)?.rules ?? '';
+  return parseFilesWithPatterns(files, rules, (_, match) => match()).result;
 }
 
 function checkWithPreset(text: string, name: string) {
@@ -127,7 +126,7 @@ test('unnamed fields are parsed by position', () => {
 1 -> 2 paxos.PrepareReply {0 5}
 PASS
 1 -> 0 paxos.AcceptReply {0 3 {Put a x}}`;
-  expect(checkWithPreset(text, 'Go, "%d -> %d %T %v" of {Seq, N, V}')).toMatchObject([
+  expect(checkWithPreset(text, 'Go, "%d -> %d %T %v"')).toMatchObject([
     { property: 'SD-accept-guard', line: 5 },
   ]);
 });
@@ -196,7 +195,7 @@ describe('a single reply type accepts or rejects', () => {
     ['OK', 'Reject'],
   ])('by an unnamed %s or %s, which is not taken for a value', (yes, no) => {
     const bare = (outcome: string) =>
-      checkWithPreset(named(outcome).replace(/\w+:/g, ''), 'Go, "%d -> %d %T %v" of {Seq, N, V}');
+      checkWithPreset(named(outcome).replace(/\w+:/g, ''), 'Go, "%d -> %d %T %v"');
     expect(bare(yes)).toMatchObject(GUARD);
     expect(bare(no)).toEqual([]);
   });

@@ -10,8 +10,6 @@ export interface LineRule {
   readonly kind: string | null;
   readonly pattern: RegExp;
   readonly spansTwoLines?: boolean;
-  /** What a built-in pattern assumes about the lines it matches. */
-  readonly assumes?: string | undefined;
   /** Whether this is a built-in pattern that was added after the user's own. */
   readonly isAdded?: boolean;
 }
@@ -29,7 +27,7 @@ export interface LineRules {
   readonly fields: FieldMapping;
   /**
    * The field names of structs that are printed without them, keyed by the struct's normalized type
-   * name.
+   * name. An empty list means that the struct's fields could not be worked out.
    */
   readonly structs: ReadonlyMap<string, readonly string[]>;
   readonly problems: readonly string[];
@@ -105,13 +103,7 @@ export function parseLineRules(text: string): LineRules {
     const problem = kind === undefined ? `${JSON.stringify(name)} is not a kind of event` : null;
     const pattern = problem === null ? compiled(source) : problem;
     if (typeof pattern === 'string') problems.push(`line ${index + 1}: ${pattern}`);
-    else
-      rules.push({
-        kind: kind ?? null,
-        pattern,
-        spansTwoLines: source.includes('\\n'),
-        assumes: findAssumption(source),
-      });
+    else rules.push({ kind: kind ?? null, pattern, spansTwoLines: source.includes('\\n') });
   }
   const isEmpty = rules.length + names.size + fields.size + structs.size === 0;
   if (!isEmpty && !LINE_RULE_PRESETS.some((preset) => preset.rules === text))
@@ -127,10 +119,9 @@ export function parseLineRules(text: string): LineRules {
 export const isDslabsRule = ({ kind, pattern }: LineRule): boolean =>
   kind === null && MESSAGE_PATTERNS.slice(0, 2).includes(`* ${pattern.source}`);
 
-const findAssumption = (source: string) =>
-  LINE_RULE_PRESETS.find(
-    ({ rules, assumes }) => assumes && rules.split('\n').includes(`* ${source}`),
-  )?.assumes;
+/** Whether the rule is one of the built-in patterns for structs without field names. */
+export const isStructRule = ({ kind, pattern }: LineRule): boolean =>
+  kind === null && STRUCT_PATTERNS.includes(`* ${pattern.source}`);
 
 function compiled(source: string): RegExp | string {
   if (source === '' || source.length > MAX_RULE_LENGTH)

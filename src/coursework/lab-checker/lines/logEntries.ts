@@ -54,7 +54,8 @@ export interface UnparsedLine {
  * A reason why a logged message cannot be read, in the cases where mapping one more field name
  * would not help.
  */
-export type Obstacle = 'unread-votes' | 'no-command' | 'unsound-mapping' | 'shared-class';
+export type Obstacle =
+  'unread-votes' | 'no-command' | 'unsound-mapping' | 'shared-class' | 'unnamed-fields';
 
 /**
  * A reason why the checker may not see every Paxos message of a DSLabs log. Each reason calls for
@@ -89,8 +90,6 @@ export type ClassifiedLine = { readonly line: number; readonly gap?: MessageGap 
       readonly entries: readonly LogEntry['fields'][];
       readonly before: string;
       readonly client?: ClientEvent;
-      /** An unverifiable assumption about the line, made by the pattern that matched it. */
-      readonly assumes?: string | undefined;
     }
   | ({ readonly type: 'invalid'; readonly isDebugOutput?: boolean } & UnparsedLine)
   /**

@@ -33,7 +33,7 @@ export function previewPatterns(
   guard: PatternGuard,
 ): PatternPreview {
   // This comes first, because it stops slow patterns.
-  const result = parseFilesWithPatterns(
+  const { result } = parseFilesWithPatterns(
     [{ name: '', text: `${lines.join('\n')}\n` }],
     patterns,
     guard,

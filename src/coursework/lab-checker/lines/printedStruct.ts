@@ -46,9 +46,19 @@ function splitFields(body: string, bracket: string): readonly string[] {
 }
 
 /**
- * Parses a Go struct printed with `%v`, using field names supplied by the user. The text is split
- * at every space, because Go puts exactly one between fields, even empty ones. If the number of
- * parts does not match the names, the result has no fields.
+ * Splits a Go struct printed with `%v` at every space, because Go puts exactly one between fields,
+ * even empty ones. Returns null if the text is not a struct, or if it names its fields.
+ */
+export function splitUnnamedStruct(text: string): { name: string; words: string[] } | null {
+  const [, , name = '', , body = ''] = HEAD.exec(text) ?? [];
+  const words = splitAt(body, ' ');
+  const first = words.find((word) => word !== '');
+  return first === undefined || NAMED.test(first) ? null : { name, words };
+}
+
+/**
+ * Parses a Go struct printed with `%v`, using the given field names. If the number of words does
+ * not match the names, the result has no fields.
  * @param wide the index of the field that may contain spaces, and so takes any surplus parts
  */
 export function parsePositionalStruct(

@@ -171,7 +171,7 @@ function createMessageParser({ names, fields, structs }: LineRules, isDslabs: bo
       const { struct, message } = parsed;
       let content = readMessage(struct, kind, fields);
       if (content.unknownFields.length > 0) {
-        // The user has named the fields of a listed struct, and left the others unnamed on purpose.
+        // The fields that matter in a listed struct are named, and the others are unread on purpose.
         const unknown = structs.has(normalizeTypeName(struct.name)) ? [] : content.unknownFields;
         content = { ...content, unknownFields: unknown.map((it) => spellAsIn(message, it)) };
       }
@@ -225,11 +225,13 @@ function readMatch(
     return { line, type: 'irrelevant', ...(hasEntries && { gap: 'skipped-log' }) };
   }
   const isSkipped = kind === IGNORED_KIND || kind === FORWARD_KIND;
+  const listed = parser.getListedFields(name);
   if (kind === undefined || isSkipped) {
     const isForward = parsed && onlyForwardsCommand(kind, parsed.message, parser.read(parsed, ''));
     if (isForward) return { line, type: 'irrelevant' };
     // A message whose fields cannot be seen could be anything.
-    const isMessage = parsed ? hasPaxosFields(parsed.struct, parser.read(parsed, '')) : true;
+    const isOpaque = !parsed || listed?.length === 0;
+    const isMessage = isOpaque || hasPaxosFields(parsed.struct, parser.read(parsed, ''));
     const mayHoldVote = isMessage || /ballot/i.test(message ?? '');
     const gap = mayHoldVote ? { gap: getSkippedGap(parsed && parser.read(parsed, '')) } : {};
     if (isSkipped) return { line, type: 'irrelevant', ...gap };
@@ -237,7 +239,10 @@ function readMatch(
   }
   if (message !== undefined && message.length > MAX_VALUE_LENGTH && !isWellBracketed(message))
     return { line, type: 'invalid', reason: `the brackets in this ${name} do not match` };
-  const listed = parser.getListedFields(name);
+  if (listed?.length === 0 && struct?.fields.size === 0) {
+    const reason = `${name} prints no field names, and the log does not show what its fields mean`;
+    return { line, type: 'invalid', reason, obstacle: 'unnamed-fields' };
+  }
   if (listed && struct?.fields.size === 0)
     return {
       line,
@@ -268,13 +273,7 @@ function readMatch(
       (entry) =>
         new Map(Object.entries({ kind: 'decide', peer: sender, messageReading, ...entry })),
     );
-  return {
-    line,
-    type: 'events',
-    entries: [...decisions, ...messages],
-    before,
-    assumes: rule.assumes,
-  };
+  return { line, type: 'events', entries: [...decisions, ...messages], before };
 }
 
 /**

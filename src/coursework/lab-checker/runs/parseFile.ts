@@ -46,7 +46,6 @@ export interface ParsedFile {
   readonly unmatched: number;
   /** The first JSON object that is not an event at all, such as another tool's output. */
   readonly other: UnparsedLine | null;
-  readonly assumptions: ReadonlySet<string>;
 }
 
 /**
@@ -71,7 +70,6 @@ export function parseFile(
   const skipped: UnreadLine[] = [];
   /** The cluster ids of the lines in `unread`. */
   const clusterIds = new Map<number, string | null>();
-  const assumptions = new Set<string>();
   let [lines, eventLines] = [unread.length, unread.length];
   let other = null as UnparsedLine | null;
 
@@ -91,7 +89,6 @@ export function parseFile(
     switch (item.type) {
       case 'events': {
         if (item.client) markers.push({ line, type: 'client', event: { ...item.client, line } });
-        if (item.assumes) assumptions.add(item.assumes);
         const reason = attempt(() => {
           for (const fields of item.entries) addEntry({ line, fields, before: item.before });
         });
@@ -114,13 +111,14 @@ export function parseFile(
         break;
       }
       case 'invalid': {
-        const { reason, isTruncated = false, isDamaged = false, isDebugOutput } = item;
+        const { reason, isTruncated = false, isDamaged = false, isDebugOutput, obstacle } = item;
         eventLines++;
         unread.push({
           line,
           reason,
           isTruncated,
           isDamaged,
+          ...(obstacle && { obstacle }),
           isInvalid: true,
           isMessage: !isDebugOutput,
         });
@@ -200,7 +198,7 @@ export function parseFile(
   }));
   const unknownNames = unknown.flatMap(({ name }) => name || []);
   const unmatched = unknown.length - unknownNames.length;
-  return { parts, lines, eventLines, unread, unknownNames, unmatched, other, assumptions };
+  return { parts, lines, eventLines, unread, unknownNames, unmatched, other };
 }
 
 const isFailure = (marker: RunMarker): boolean =>

@@ -14,6 +14,7 @@ import {
   type UnreadLine,
   type UnreadSummary,
 } from '../lines/unreadLines.ts';
+import type { FieldQuestion } from '../structs/fieldOrders.ts';
 import type { ImportedFile, ImportedTrace, TraceCompleteness } from '../trace.ts';
 import { assembleTrace } from './assemble.ts';
 import {
@@ -84,8 +85,13 @@ export interface RunReading {
   /** Why a DSLabs log may not show every message between servers. */
   readonly messageGap: MessageGapReason | null;
   readonly assumptions: readonly string[];
-  /** The sentences that state how ballots were assumed to compare. */
+  /** The sentences that state how ballots were compared, and how unnamed fields were ordered. */
   readonly guessedOrder: readonly string[];
+  /**
+   * Set if the run's verdict depends on an order of fields that the log does not settle. Such a
+   * run has no steps.
+   */
+  readonly fieldQuestion?: FieldQuestion;
 }
 
 export interface LineStats {
@@ -117,6 +123,16 @@ export interface ImportedLog {
   readonly listOtherOrders?: () => readonly ((index: number) => ImportedRun)[];
   readonly lineStats: LineStats;
   readonly files: readonly ImportedFile[];
+}
+
+/** Changes each run of a log, in whichever order of ballots it is read. */
+export function mapRuns(
+  log: ImportedLog,
+  change: (run: ImportedRun, index: number) => ImportedRun,
+): ImportedLog {
+  const listOtherOrders = () =>
+    (log.listOtherOrders?.() ?? []).map((read) => (i: number) => change(read(i), i));
+  return { ...log, runs: log.runs.map(change), listOtherOrders };
 }
 
 /**
@@ -193,7 +209,6 @@ export function parseLogFiles(
   const unknown = Array.isArray(acceptors) && describeUnknownAcceptor(acceptors, nonEmpty);
   if (unknown) return { ok: false, line: 0, reason: unknown, isOptionWrong: true };
 
-  const fileAssumptions = [...new Set(parsed.flatMap(({ assumptions }) => [...assumptions]))];
   const previousRuns = new Map(nonEmpty.map((run, i) => [run, nonEmpty[i - 1]]));
 
   function readRun(index: number, order: BallotOrder): ImportedRun {
@@ -231,7 +246,6 @@ export function parseLogFiles(
         : [],
     });
     const assumptions = [
-      ...fileAssumptions,
       parts.every(({ isDeclared }) => !isDeclared) && 'All these lines come from one cluster.',
       run.hasPairedReplies &&
         'A reply without a ballot or instance answers the only open request between its two peers.',

@@ -14,6 +14,7 @@ import {
 import { formatPeerNames } from '../properties/sentenceParts.ts';
 import type { ImportedRun, LineStats, RunReading } from '../runs/parseLog.ts';
 import { NEGATIVE_BALLOT } from '../runs/statement.ts';
+import type { FieldQuestion } from '../structs/fieldOrders.ts';
 import {
   findUndeclaredVote,
   formatLineReference,
@@ -26,6 +27,7 @@ import type { LikelyCause } from './likelyCause.ts';
 import {
   adviseOnField,
   OBSTACLE_ADVICE,
+  PATTERNS,
   PRINT_FIELDS_ADVICE,
   SHARED_CLASS_ADVICE,
 } from './mappingAdvice.ts';
@@ -58,6 +60,7 @@ export interface InconclusiveReason {
     | 'truncated'
     | 'stale'
     | 'not-understood'
+    | 'field-order'
     | 'missing-value'
     | 'value-type'
     | 'no-votes'
@@ -71,6 +74,8 @@ export interface InconclusiveReason {
   readonly problem: string;
   /** What the user should log or configure to get a conclusive verdict. */
   readonly advice: string;
+  /** With the code `field-order`, the possible answers to the question in `problem`. */
+  readonly choices?: FieldQuestion['choices'];
 }
 
 const count = (number: number, noun: string) =>
@@ -221,6 +226,7 @@ export function listInconclusiveReasons(
 ): InconclusiveReason[] {
   const { trace, reading, checkResult } = run;
   if (trace.isSearch) return [SEARCH_TEST];
+  if (reading?.fieldQuestion) return [describeFieldQuestion(trace, reading.fieldQuestion)];
   const truncations = (reading?.truncatedFiles ?? []).map(
     (file) => ({ type: 'truncated', file }) as const,
   );
@@ -261,6 +267,19 @@ export function listInconclusiveReasons(
       !(isUnread && events === 0) &&
       describeUncheckedAgreement(run),
   ].filter((it) => typeof it === 'object' && it !== null);
+}
+
+function describeFieldQuestion(
+  trace: ImportedTrace,
+  { line, quote, text, choices }: FieldQuestion,
+): InconclusiveReason {
+  const answers = choices.map(({ label, pattern }) => `"${pattern}" (${label})`);
+  return {
+    code: 'field-order',
+    problem: `${text} The verdict depends on it, but ${formatLineReference(trace, line)} prints no field names: ${quote}`,
+    advice: `Print the structs with %+v, or add one of these lines to ${PATTERNS}: ${answers.join(' or ')}.`,
+    choices,
+  };
 }
 
 function describeVoteAfterDecision({ trace, checkResult }: CheckedRun): InconclusiveReason | null {

@@ -7,6 +7,7 @@ import type { RunVerdict } from '#coursework/lab-checker/verdict/verdict';
 import type { CheckedRun } from '#coursework/lab-checker/verdict/verdictText';
 import { describeOffence } from '#coursework/lab-checker/verdict/violationKinds';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
+import { usePageSession } from '../../hooks/useSession.ts';
 import {
   getSourceLine,
   type ImportedContent,
@@ -17,6 +18,7 @@ import { TraceDiagrams } from './diagrams/TraceDiagrams.tsx';
 import { TraceLog } from './diagrams/TraceLog.tsx';
 import { TraceTimeline } from './diagrams/TraceTimeline.tsx';
 import { TraceVotes } from './diagrams/TraceVotes.tsx';
+import { recheckTrace } from './files/openImportedFiles.ts';
 import { findStepOnLine, findStepsCitedIn } from './model/citations.ts';
 import { type DiagramName, getOpeningDiagram } from './model/openingDiagram.ts';
 import { findProofSteps } from './model/proofSteps.ts';
@@ -59,6 +61,7 @@ interface Choices {
  * it opens on the line that the verdict mentions, or else on the last line.
  */
 export function RunViewer({ imported, runIndex }: Props) {
+  const page = usePageSession();
   const run = imported.log.runs[runIndex] as CheckedRun;
   const verdict = imported.log.verdict.runs[runIndex] as RunVerdict;
   const { trace, checkResult } = run;
@@ -209,6 +212,9 @@ export function RunViewer({ imported, runIndex }: Props) {
         readSummary={imported.log.verdict.readSummary}
         hasOffer={getOfferedPatterns(imported) !== null}
         onExplain={(violation) => setChoices({ violation })}
+        onAddPattern={(pattern) =>
+          void recheckTrace(page, imported, { patterns: `${imported.patterns}\n${pattern}` })
+        }
         links={{ trace, onGoToLine: goToLine }}
         quote={choices.quote ?? null}
       >

@@ -41,6 +41,8 @@ export interface TraceInput {
 export interface OpenedTrace extends TraceInput {
   readonly type: 'trace';
   readonly log: CheckedLog;
+  /** The lines of patterns that would name the fields of the structs that `patterns` leaves out. */
+  readonly structPatterns: readonly string[];
   /** The index of the run that the user chose, if any. */
   readonly chosenRun: number | null;
 }

@@ -1,9 +1,6 @@
 import { useState } from 'react';
 import type { RunCorrection } from '#coursework/lab-checker/checkFiles';
-import {
-  CUSTOM_STRUCTS_PRESET,
-  LINE_RULE_PRESETS,
-} from '#coursework/lab-checker/lines/lineRulePresets';
+import { LINE_RULE_PRESETS } from '#coursework/lab-checker/lines/lineRulePresets';
 import { formatLineReference, type ImportedTrace } from '#coursework/lab-checker/trace';
 import { formatThousands } from '#protocols/shared/ruleText';
 import { usePageSession } from '../../../hooks/useSession.ts';
@@ -37,6 +34,7 @@ export function getOfferedPatterns({ patterns }: OpenedTrace): string | null {
 export function ReadingOptions({ imported, runIndex, trace }: Props) {
   const page = usePageSession();
   const { id, files, acceptors: declared, corrections, patterns, watch, log } = imported;
+  const { structPatterns } = imported;
   const { unread, unknownMessages } = log.lineStats;
   const preset = LINE_RULE_PRESETS.find(({ rules }) => patterns?.startsWith(rules));
   const linkPatterns = getOfferedPatterns(imported);
@@ -99,11 +97,11 @@ export function ReadingOptions({ imported, runIndex, trace }: Props) {
       )}
       {trace.isFromZero && <span>Your peer 0 is S1 here</span>}
       {patterns !== null && <span>{`Format: ${preset?.name ?? 'your patterns'}`}</span>}
-      {preset?.assumes && (
+      {structPatterns.length > 0 && (
         <button
           type="button"
           className="trace-link"
-          onClick={() => editPatterns(CUSTOM_STRUCTS_PRESET.rules)}
+          onClick={() => editPatterns([patterns, ...structPatterns].join('\n'))}
         >
           Name the fields…
         </button>
