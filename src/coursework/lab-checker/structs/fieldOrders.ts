@@ -1,4 +1,5 @@
 import { greatest, groups as groupBy, sum } from 'd3-array';
+import { shortenText } from '#lib/shortenText';
 import type { LineRules } from '../lines/lineRules.ts';
 import type { TextFile } from '../lines/logEntries.ts';
 import { normalizeTypeName } from '../lines/messageNames.ts';
@@ -57,11 +58,14 @@ const FIELDS = [
 const listUsedFields = ({ act }: UnnamedStruct) =>
   FIELDS.filter(({ field }) => field !== 'V' || (act !== 'prepare' && act !== 'reject'));
 
+/** The number of characters of a value that an answer's label shows. */
+const MAX_LABEL_VALUE = 40;
+
 /** Says how a layout reads a message, as in "Instance 1, ballot 0". */
 function describeRow(struct: UnnamedStruct, row: StructRow, layout: Layout): string {
   const parts = listUsedFields(struct).flatMap(({ field, label }) => {
     const text = readField(row, layout, field);
-    return text === undefined ? [] : `${label} ${text || '""'}`;
+    return text === undefined ? [] : `${label} ${shortenText(text, MAX_LABEL_VALUE) || '""'}`;
   });
   return parts.join(', ').replace(/^./, (first) => first.toUpperCase());
 }

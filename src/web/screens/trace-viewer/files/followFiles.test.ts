@@ -150,6 +150,17 @@ test('the user’s corrections and chosen run persist while the file grows', asy
   expect(getShownRunIndex(await shows(runs({}, {}, {})), true)).toBe(0);
 });
 
+test('an answer about the order of fields persists while the file grows', async () => {
+  const { path, shows, page } = await follow('go.log');
+  const decide = (ballot: number, value: string) =>
+    ['AcceptArgs', 'DecidedArgs'].map((name) => `0 -> 1 ${name} {${ballot} 0 ${value}}\n`).join('');
+  writeFileSync(path, decide(1, 'x') + decide(2, 'y'));
+  const asked = await shows(runs({ reasons: [{ code: 'field-order' }] }));
+  await recheckTrace(page, asked, { patterns: `${asked.patterns}\nAcceptArgs {N Seq V}` });
+  appendFileSync(path, decide(3, 'y'));
+  await shows(runs({ verdict: 'violation', events: 6 }));
+});
+
 test('the verdict is stale while the server is down, and watching ends when something else opens', {
   tags: ['slow'],
 }, async () => {
