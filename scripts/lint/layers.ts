@@ -18,6 +18,7 @@ const LAYERS = [
   ['engine/history'],
   ['engine/narration', 'facts', 'stops', 'sentences'],
   ['engine/session', 'state', 'views', 'playback', 'lesson', 'drafts', 'sandbox', 'experiments'],
+  ['coursework/tables'],
   ['coursework/practice'],
   ['coursework/log-setup'],
   ['coursework/lab-checker'],

@@ -1,5 +1,6 @@
 import { range } from 'd3-array';
 import { formatList } from '#protocols/shared/ruleText';
+import { getNumbers, toKey } from '../../tables/names.ts';
 import { formatAcceptor, formatAcceptors } from '../narration.ts';
 import { TABLE_SIZES } from '../table.ts';
 import type { Entry } from './entry.ts';
@@ -19,20 +20,6 @@ export interface EntryProblem {
 const MAX_SIZE = Math.max(...TABLE_SIZES);
 export const NOT_AN_ACCEPTOR =
   /^(?:slot|instance|index|proposer|ballot|round|step|time)(?!\p{L})/iu;
-
-const toKey = (label: string): string => label.normalize('NFKC').toLowerCase();
-
-/**
- * Returns the number in each acceptor label, or null if it has none. For example, `S3` gives 3, and
- * so does `C` in a table that also has an `A`.
- */
-function getNumbers(labels: readonly (string | null)[]): (number | null)[] {
-  const keys = labels.map((label) => toKey(label ?? ''));
-  const letters = keys.map((key) => 'abcde'.indexOf(/(?:^| )(.)$/.exec(key)?.[1] ?? '?') + 1);
-  if (letters.includes(1) && letters.every((it, i) => it > 0 || !keys[i]))
-    return letters.map((it) => it || null);
-  return keys.map((key) => (/\d$/.test(key) ? Number(/\d+$/.exec(key)?.[0]) : null));
-}
 
 export function placeEntries(entries: readonly Entry[]): Placement | EntryProblem {
   // Beside `1: (1, x)`, the 3 of `3: none` is an acceptor too.

@@ -1,5 +1,12 @@
-import { simplify } from './text.ts';
-import { EXPECTED_VOTE, findField, isNoVote, readVote, type VoteReading } from './vote.ts';
+import { ROLE } from '../../tables/names.ts';
+import { simplify } from '../../tables/text.ts';
+import {
+  EXPECTED_VOTE,
+  findField,
+  isNoVote,
+  readVote,
+  type VoteReading,
+} from '../../tables/vote.ts';
 
 /** What a pasted table of votes says about one acceptor. */
 export interface Entry extends VoteReading {
@@ -15,7 +22,6 @@ export interface Entries {
   readonly notes: readonly string[];
 }
 
-const ROLE = '(?:[Aa]cceptor|[Ss]erver|[Nn]ode|[Pp]eer|[Rr]eplica|[Pp]rocess)';
 const WORD = String.raw`\p{L}[\p{L}\p{N}_]*`;
 /**
  * Matches text that is clearly an acceptor's name even without a colon after it, such as `S1`, `A`

@@ -1,19 +1,9 @@
+import { BORDER, MAX_TITLE_LINES, TITLE, UNDERLINE } from '../../tables/layout.ts';
+import { cleanText, split, stripBars, unwrap } from '../../tables/text.ts';
+import { findField } from '../../tables/vote.ts';
 import { type Entries, isObviousName, readEntry } from './entry.ts';
 import { readGrid } from './grid.ts';
 import { readList } from './list.ts';
-import { cleanText, split, stripBars, unwrap } from './text.ts';
-import { findField } from './vote.ts';
-
-/** Matches a table's border line, such as `+---+---+` or `├───┼───┤`. */
-const BORDER = /^ *(?:\+[-=+]+\+|[\u2500-\u257f]{5,}) *$/;
-/**
- * Matches the line of dashes under a table's heading. Elsewhere, dashes mean acceptors without a
- * vote.
- */
-const UNDERLINE = /^ *(?:\|(?: *:?-+:? *\|)+|:?-{3,}:?(?:[ |+]+:?-{3,}:?)+|[-=]{5,}) *$/;
-const TITLE =
-  /^(?:#+ [^()]*|(?:table|figure) \d+\b[^()]*|[^():]* [^():]*[\p{L})][:?]|(?:votes|acceptors|states?|table):)$/iu;
-const MAX_TITLE_LINES = 4;
 
 /** Removes the brackets or quotes around a whole list, and a name such as `votes =` before them. */
 function unwrapList(text: string): string {

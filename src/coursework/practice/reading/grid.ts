@@ -1,6 +1,12 @@
-import { NOT_AN_ACCEPTOR } from './acceptors.ts';
-import { type Entry, readEntry } from './entry.ts';
-import { simplify, split, stripBars, unwrap } from './text.ts';
+import {
+  dropEmptyColumns,
+  findSeparator,
+  joinNames,
+  type Row,
+  splitCellsAt,
+} from '../../tables/layout.ts';
+import { isRole } from '../../tables/names.ts';
+import { simplify, split, stripBars, unwrap } from '../../tables/text.ts';
 import {
   type Field,
   findField,
@@ -10,20 +16,18 @@ import {
   readVote,
   refuse,
   type VoteReading,
-} from './vote.ts';
+} from '../../tables/vote.ts';
+import { NOT_AN_ACCEPTOR } from './acceptors.ts';
+import { type Entry, readEntry } from './entry.ts';
 
 // This file reads pasted tables that have headings. The acceptors may be the rows or the columns.
 
-type Row = readonly string[];
-
-const SEPARATORS = [/\t/, /\|/, /;/, /,/];
 /**
  * Matches the spaces that separate cells, but not those inside `no vote`, `Ann at 1` and `accepted
  * value`.
  */
 const SPACES =
   /(?<!\b(?:no|at)| ) +(?! |at |(?<=(?:ccepted|romised|atest|ast) )(?:[Bb]allot|[Vv]alue|[Vv]ote)\b)/;
-const ROLE = /^(?:acceptor|server|node|peer|replica|process)$/i;
 const NAME_HEADING = /^(?:acceptor|server|node|peer|replica|process|name|id|#|)s?$/i;
 const NAME = /^(?:\p{L}+[ _#-]*)?[\p{L}\p{N}]+:?$/u;
 
@@ -133,36 +137,15 @@ function readAcross(header: Row, rows: readonly Row[]): Entry[] | string {
   return readRecords(['', ...headings], records, 'row');
 }
 
-/**
- * Splits a line into cells at its spaces, which is all that text copied from a PDF has between
- * cells. `Acceptor 1` stays one cell, except in a heading such as `Acceptor 1 2 3`.
- */
-function splitAtSpaces(line: string, isHeader: boolean): Row {
-  const words = split(line.trim(), SPACES);
-  if (isHeader && words.filter((word) => ROLE.test(word)).length < 2) return words;
-  return words.flatMap((word, i) => {
-    if (ROLE.test(words[i - 1] ?? '')) return [];
-    return ROLE.test(word) ? `${word} ${words[i + 1] ?? ''}` : word;
-  });
-}
+const splitAtSpaces = (line: string, isHeader: boolean): Row =>
+  joinNames(split(line.trim(), SPACES), isHeader);
 
 function splitCells(lines: readonly string[]): Row[] {
-  const shared = SEPARATORS.find((it) => split(lines[0] ?? '', it).length > 1);
+  const shared = findSeparator(lines[0] ?? '');
   return lines.map((line, i) => {
-    const separator = shared ?? SEPARATORS.find((it) => split(line, it).length > 2);
-    if (!separator) return splitAtSpaces(line, i === 0);
-    return split(line, separator).map((cell) => cell.trim());
+    const separator = shared ?? findSeparator(line, 3);
+    return separator ? splitCellsAt(line, separator) : splitAtSpaces(line, i === 0);
   });
-}
-
-/**
- * Removes the columns that have neither a heading nor contents. They are the margin of a
- * spreadsheet, not acceptors.
- */
-function dropEmptyColumns(rows: readonly Row[]): Row[] {
-  const isEmpty = (column: number): boolean =>
-    rows[0]?.[column] === '' && rows.every((row) => !row[column]);
-  return rows.map((row) => row.filter((_, column) => !isEmpty(column)));
 }
 
 const isEntry = (cell: string): boolean =>
@@ -203,7 +186,7 @@ export function readGrid(allLines: readonly string[]): Entry[] | string | null {
   if (areNames(cells.slice(1)))
     return readAcross(header, rows.length > 0 ? rows : allRows.slice(0, 1));
   if (!cells.some(isHeading)) return null;
-  const at = isHeading(cells[0] ?? '') ? cells.findIndex((cell) => ROLE.test(cell)) : -1;
+  const at = isHeading(cells[0] ?? '') ? cells.findIndex((cell) => isRole(cell)) : -1;
   const namesFirst = (row: Row): Row =>
     at < 0 || row.length !== cells.length
       ? row

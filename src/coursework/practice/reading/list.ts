@@ -1,6 +1,6 @@
+import { split } from '../../tables/text.ts';
+import { refuse } from '../../tables/vote.ts';
 import { type Entries, type Entry, readEntry } from './entry.ts';
-import { split } from './text.ts';
-import { refuse } from './vote.ts';
 
 // This file reads pasted tables without headings: a single row of entries, or one entry on each
 // line.

@@ -1,9 +1,9 @@
 import { range } from 'd3-array';
 import { formatList } from '#protocols/shared/ruleText';
+import { formatWrittenBallot, isSameNotation, numberBallots } from '../../tables/ballots.ts';
 import { formatAcceptor, formatAcceptors } from '../narration.ts';
 import { type BallotFormat, getValues, TABLE_SIZES, type VoteTable } from '../table.ts';
 import { type EntryProblem, placeEntries } from './acceptors.ts';
-import { formatWrittenBallot, isSameNotation, numberBallots } from './ballots.ts';
 import type { Entry } from './entry.ts';
 import { findEntries } from './findEntries.ts';
 

@@ -19,7 +19,7 @@ export const cleanText = (text: string): string =>
     .replace(FULL_WIDTH_PUNCTUATION, (char) => char.normalize('NFKC'))
     .replace(/[│┃]/g, '|')
     .replace(/^\s*```.*\n|\n```\s*$/g, '')
-    .replace(/(\*\*|`|\$)(\S.*?)\1/g, '$2')
+    .replace(/(\*\*|`|\$)(\S.*?)\1(?![\p{L}\p{N}])/gu, '$2')
     .replace(/\\(bot|perp|emptyset)\b/g, '⊥')
     .replace(/\\langle\b/g, '⟨')
     .replace(/\\rangle\b/g, '⟩')

@@ -1,5 +1,4 @@
 import { formatList } from '#protocols/shared/ruleText';
-import type { BallotFormat } from '../table.ts';
 
 /** A ballot as the user wrote it: `3`, or with a server as in `3.1`, `3.S1` or `3.A`. */
 export interface WrittenBallot {
@@ -25,8 +24,9 @@ export const BALLOT_RULE = `the ballot must be a whole number from 0 to ${MAX_RO
 
 export function readBallot(text: string): WrittenBallot | null {
   const dotted = text
-    .replace(/^(?:ballot|round|proposal) |^#/i, '')
-    .replace(/^\( ?(\w+) ?[,.] ?(\w+) ?\)$/, '$1.$2');
+    .replace(/^\( ?(\w+) ?[,.] ?(\w+) ?\)$/, '$1.$2')
+    .replace(/^\( ?(.*?) ?\)$/, '$1')
+    .replace(/^(?:ballot|round|proposal) |^#/i, '');
   const [, round, prefix = '', number, letter] = BALLOT.exec(dotted.toUpperCase()) ?? [];
   if (!round || Number(round) > MAX_ROUND || Number(number) > MAX_SERVER) return null;
   const server = letter
@@ -52,7 +52,7 @@ export const isSameNotation = (a: WrittenBallot, b: WrittenBallot): boolean =>
  */
 export interface Numbering {
   toNumber(ballot: WrittenBallot): number;
-  readonly formatBallot: BallotFormat;
+  formatBallot(ballot: number): string;
   /**
    * A note for the user on which ballots are assumed to exist. It is null if the table's ballots
    * are already whole numbers from 1.
@@ -73,7 +73,7 @@ export function numberBallots(ballots: readonly WrittenBallot[], acceptors: numb
   const perRound = sample ? Math.max(acceptors, Math.max(...servers) - firstServer + 1) : 1;
   const toNumber = ({ round, server }: WrittenBallot): number =>
     (round - firstRound) * perRound + (server?.number ?? 1) - firstServer + 1;
-  const formatBallot: BallotFormat = (ballot) =>
+  const formatBallot = (ballot: number): string =>
     formatWrittenBallot({
       round: firstRound + Math.floor((ballot - 1) / perRound),
       server: sample && { ...sample, number: firstServer + ((ballot - 1) % perRound) },
