@@ -13,6 +13,7 @@ import {
   copyLog,
   LOG_PROTOCOLS,
   sampleLog,
+  sampleTextbookLog,
   typeLog,
 } from '#testing/engine/randomLogs.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
@@ -31,6 +32,26 @@ function reopen(built, typed) {
   expect(snapshot.violations).toEqual([]);
   return copyLog(run.initial);
 }
+
+const follow = (log, { cells }) => ({
+  ...log,
+  rows: log.rows.map((row, i) =>
+    range(8).map(
+      (j) =>
+        cells.find(({ server, column }) => server === i + 1 && column === j)?.cell ??
+        row[j] ?? { text: '' },
+    ),
+  ),
+});
+
+/** The log's rows in the form that `typeLog` takes. */
+const listRows = ({ rows }) =>
+  rows.map((row) =>
+    row
+      .map(({ text, decided }) => text + (decided ? '!' : ''))
+      .join('|')
+      .replace(/\|+$/, ''),
+  );
 
 const withoutBallots = (log) => ({
   ...log,
@@ -62,6 +83,21 @@ describe.each(LOG_PROTOCOLS)('logs from random runs of %s', (protocol) => {
 });
 
 test.each(LOG_PROTOCOLS)(
+  'in %s, logs that textbook Paxos allows are never called impossible, and most are built exactly',
+  { tags: ['slow'] },
+  (protocol) => {
+    const built = range(40).filter((seed) => {
+      const log = sampleTextbookLog(seed);
+      const result = build(protocol, log);
+      if (result.kind) expect(result.reason, `seed ${seed}`).toMatch(/^Paxos allows this log/);
+      else expect(reopen(result, log), `seed ${seed}`).toEqual(log);
+      return !result.kind;
+    });
+    expect(built.length).toBeGreaterThanOrEqual(28);
+  },
+);
+
+test.each(LOG_PROTOCOLS)(
   'in %s, random cells are built exactly or refused, and every suggestion builds',
   { tags: ['slow'] },
   (protocol) => {
@@ -82,9 +118,10 @@ test.each(LOG_PROTOCOLS)(
       if (!result.kind) expect(reopen(result, log), `seed ${seed}`).toEqual(log);
       if (!result.suggestion) continue;
       kinds.add('suggestion');
-      const { server, column, cell } = result.suggestion;
-      const rows = log.rows.with(server - 1, log.rows[server - 1].with(column, cell));
-      expect(build(protocol, { ...log, rows }), `seed ${seed}`).toHaveProperty('prelude');
+      const changed = build(protocol, follow(log, result.suggestion));
+      if (result.suggestion.description.startsWith('The log builds'))
+        expect(changed, `seed ${seed}`).toHaveProperty('prelude');
+      else expect(changed.kind, `seed ${seed}`).not.toMatch(/impossible|emptyRows/);
     }
     expect([...kinds]).toEqual(expect.arrayContaining(['built', 'impossible', 'suggestion']));
   },
@@ -94,10 +131,11 @@ describe.each(LOG_PROTOCOLS)('in %s', (protocol) => {
   test.each([
     [['A!', 'A', 'B!'], 3, 'two servers never decide different values'],
     [['A 1.S1', 'B 1.S1', ''], 2, 'one ballot never proposes two values'],
-    [['A!', '', ''], 1, 'at least 2 servers must have accepted A'],
+    [['A!', '| B', '| B'], 1, 'at least 2 servers must have accepted A'],
     [['A', 'B', 'C'], 3, 'at most 2 different values'],
     [['A 1.S1', 'A 1.S1', 'B 2.S3'], 3, 'A was chosen in ballot 1.S1'],
     [['A 1.S1', 'A 1.S2', 'B 2.S3'], 3, 'Every majority would have reported another value'],
+    [['x 1', 'x 2', 'y 3'], 3, 'reported another value to ballot 3, so'],
     [['A 1.S1!', 'A 2.S2', 'B 1.S3'], 1, 'no majority can have accepted A in one ballot'],
   ])('%j is impossible, with its reason', (rows, server, reason) => {
     const refusal = build(protocol, typeLog(rows));
@@ -120,6 +158,71 @@ describe.each(LOG_PROTOCOLS)('in %s', (protocol) => {
     expect(getSlotState(getServerDataAt(world, 2), getProtocol(protocol).first)).toMatchObject({
       decided: 'A',
       vote: { ballot: { round: 3, server: 2 } },
+    });
+  });
+
+  test.each([
+    [['red 1.S4|blue!|green 2.S5', '|blue!', '|blue!', '', '']],
+    [['A 1.S2|B 1.S2', 'no-op 1.S3|B 1.S3', 'no-op!|B!']],
+    [['x 1.S1', 'x 3.S2', 'y 4.S3']],
+  ])('the log %j from a lecture is built', { tags: ['slow'] }, (rows) => {
+    const log = typeLog(rows);
+    expect(listRows(reopen(build(protocol, log), log))).toEqual(rows);
+  });
+
+  test('three rival values without ballots are built', { tags: ['slow'] }, () => {
+    const rows = ['X|A', 'X|A', '|B', '|B', '|C'];
+    const log = typeLog(rows);
+    expect(listRows(withoutBallots(reopen(build(protocol, log), log)))).toEqual(rows);
+  });
+
+  test.each([
+    [
+      ['red 3', 'red 3', 'blue 2'],
+      ['red 3.S1', 'red 3.S1', 'blue 2.S3'],
+      '2.S3 and 3.S1 for your 2 and 3',
+    ],
+    [
+      ['red 0.1', 'blue 27.2', ''],
+      ['red 1.S1', 'blue 3.S2', ''],
+      '1.S1 and 3.S2 for your 0.1 and 27.2',
+    ],
+    [
+      ['', 'red 4.5', 'blue 4.0'],
+      ['', 'red 4.S2', 'blue 2.S3'],
+      '2.S3 and 4.S2 for your 4.0 and 4.5',
+    ],
+  ])('the ballots of %j are replaced in the same order', (typed, rows, note) => {
+    const log = typeLog(typed);
+    const { ballotNote, ...built } = build(protocol, log);
+    expect(listRows(reopen(built, log))).toEqual(rows);
+    expect(ballotNote).toBe(`This run uses the ballots ${note}, in the same order.`);
+  });
+
+  test('ballots with and without an owner cannot be mixed', () => {
+    expect(build(protocol, typeLog(['A 2', 'A 2.S1', '']))).toMatchObject({
+      kind: 'unreadable',
+      server: 2,
+    });
+  });
+
+  test('one server’s log is not called impossible, and the offer fills in an empty row', () => {
+    const log = typeLog(['red! | | blue 2.S1', '', '']);
+    const { kind, reason, suggestion } = build(protocol, log);
+    expect(kind).toBe('emptyRows');
+    expect(reason).toMatch(/^Empty rows count as servers that hold nothing\./);
+    const filled = follow(log, suggestion);
+    expect(listRows(reopen(build(protocol, filled), log))).toEqual([
+      'red!||blue 2.S1',
+      expect.stringMatching(/^red \d\.S\d$/),
+      '',
+    ]);
+  });
+
+  test('a slot that no entries in the empty rows can mend is the one that is called impossible', () => {
+    expect(build(protocol, typeLog(['A! | B!', '| C!', '']))).toMatchObject({
+      kind: 'impossible',
+      column: 1,
     });
   });
 

@@ -37,7 +37,8 @@ function beginRound(driver: Driver, { slot, toValue }: Goal, ballot: Ballot, lab
  * Plays one ballot in one instance, delivering its accept request only to the servers whose cells
  * need that vote. Returns false if the ballot cannot carry the wanted value.
  */
-export function playRound(driver: Driver, goal: Goal, { ballot, isEager }: Turn): boolean {
+export function playRound(driver: Driver, goal: Goal, turn: Turn): boolean {
+  const { ballot, isEager, ownerAbstains } = turn;
   const { slot, cells } = goal;
   const owner = ballot.server;
   const label = pickLabel(driver, goal, ballot);
@@ -46,7 +47,8 @@ export function playRound(driver: Driver, goal: Goal, { ballot, isEager }: Turn)
   const voters = driver.servers.filter(
     (server) =>
       showsVote(cells[server - 1], ballot, label) ||
-      (hidesVote(cells[server - 1], ballot) && (decides || isEager || server === owner)),
+      (hidesVote(cells[server - 1], ballot) &&
+        (decides || isEager || (server === owner && !ownerAbstains))),
   );
   return listQuorums(driver, owner, true).some((quorum) =>
     driver.attempt(() => {

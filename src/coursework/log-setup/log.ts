@@ -6,24 +6,24 @@ import { getLogEntryLabel } from '#protocols/shared/valueLabels';
 import type { Address } from '#simulator/address';
 
 /** What one server holds in one slot. */
-export interface Cell {
+export interface Cell<B = Ballot> {
   /** The value as the log shows it, such as `a=1`. */
   readonly label: string;
   /**
    * The ballot in which the server last accepted the value. If it is null, the search for a run may
    * choose any ballot.
    */
-  readonly ballot: Ballot | null;
+  readonly ballot: B | null;
   readonly isDecided: boolean;
 }
 
 /** One slot, with a cell for each server. Null is an empty cell. */
-export type Column = readonly (Cell | null)[];
+export type Column<B = Ballot> = readonly (Cell<B> | null)[];
 
 /** The log and cluster state with which the user wants a run to begin. */
-export interface WantedLog {
+export interface WantedLog<B = Ballot> {
   /** One column of cells for each slot, starting with the protocol's first slot. */
-  readonly columns: readonly Column[];
+  readonly columns: readonly Column<B>[];
   readonly crashed: readonly Address[];
   /**
    * In a protocol with a leader, the server that times out first and so takes over. If it is null,
@@ -31,6 +31,18 @@ export interface WantedLog {
    */
   readonly successor: Address | null;
 }
+
+/** The ballots that a log's cells name, slot by slot. */
+export const listBallots = <B>({ columns }: WantedLog<B>): B[] =>
+  columns.flat().flatMap((cell) => (cell?.ballot ? [cell.ballot] : []));
+
+/** Returns the log with each ballot replaced. */
+export const mapBallots = <A, B>(log: WantedLog<A>, replace: (ballot: A) => B): WantedLog<B> => ({
+  ...log,
+  columns: log.columns.map((cells) =>
+    cells.map((cell) => cell && { ...cell, ballot: cell.ballot ? replace(cell.ballot) : null }),
+  ),
+});
 
 /** The position of a cell in the grid. Columns count from 0 under every protocol. */
 export interface CellPlace {

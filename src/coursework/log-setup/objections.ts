@@ -1,39 +1,95 @@
 /*
- * Checks the cells that the user typed for one slot in *Set up a log*. It looks for a proof that no
- * correct Paxos can reach them, or that Paxoscope's servers cannot.
+ * Checks each slot of the log that the user typed into *Set up a log*. It looks for a proof that no
+ * correct Paxos can reach its cells, or that Paxoscope's servers cannot.
  */
 
-import {
-  type Ballot,
-  compareBallots,
-  formatBallot,
-  isSameBallot,
-  maxBallot,
-  nextBallot,
-} from '#protocols/shared/ballot';
+import { range } from 'd3-array';
+import { type Ballot, compareBallots, maxBallot, nextBallot } from '#protocols/shared/ballot';
 import { majoritySize } from '#protocols/shared/quorum';
+import type { Address } from '#simulator/address';
 import { solve } from '../practice/solver.ts';
-import type { Cell, Column } from './log.ts';
+import type { BallotFormat } from '../practice/table.ts';
+import { formatWrittenBallot, numberBallots, type WrittenBallot } from '../tables/ballots.ts';
+import { hasOwners } from './chooseBallots.ts';
+import {
+  type Cell,
+  type CellPlace,
+  type Column,
+  listBallots,
+  mapBallots,
+  type WantedLog,
+} from './log.ts';
 
-/**
- * The reason why the cells typed for a slot cannot be reached, and the server whose cell to
- * highlight.
- */
-export interface Objection {
-  readonly server: number;
+/** The reason why the cells typed for a slot cannot be reached, and the cell to highlight. */
+export interface Objection extends CellPlace {
   readonly reason: string;
 }
 
-type Entry = Cell & { readonly server: number };
+type SlotObjection = Omit<Objection, 'column'>;
+type Entry<B> = Cell<B> & { readonly server: number };
 
-const listEntries = (column: Column): Entry[] =>
+const listEntries = <B>(column: Column<B>): Entry<B>[] =>
   column.flatMap((cell, i) => (cell ? { ...cell, server: i + 1 } : []));
 
+/** Returns a ballot that is higher than all of the slot's, with room for others in between. */
+const getFinalBallot = (column: Column<number>): number =>
+  2 * column.length + Math.max(0, ...column.map((cell) => cell?.ballot ?? 0));
+
 /**
- * Whether `findObjection` gives a definite answer for this slot's cells, so that Paxos can reach
+ * Numbers a log's ballots as *Practice* does. A proof is thereby about the typed ballots, whichever
+ * ballots a run would use in their place.
+ */
+function toNumberedLog(
+  log: WantedLog<WrittenBallot>,
+): WantedLog<number> & { formatBallot: BallotFormat } {
+  const ballots = listBallots(log);
+  const { toNumber } = numberBallots(ballots, log.columns[0]?.length ?? 0);
+  function formatBallot(number: number): string {
+    const ballot = ballots.find((one) => toNumber(one) === number) as WrittenBallot;
+    return hasOwners(log)
+      ? `${ballot.round}.S${ballot.server?.number}`
+      : formatWrittenBallot(ballot);
+  }
+  return { ...mapBallots(log, toNumber), formatBallot };
+}
+
+/** Returns an objection for each slot whose cells no correct Paxos can reach. */
+export function listObjections(log: WantedLog<WrittenBallot>): Objection[] {
+  const { columns, formatBallot } = toNumberedLog(log);
+  return columns.flatMap((cells, column) => {
+    const objection = findObjection(cells, formatBallot);
+    return objection ? { ...objection, column } : [];
+  });
+}
+
+/** Returns the servers that hold nothing in any slot. */
+export const listEmptyRows = <B>({ columns }: WantedLog<B>): Address[] =>
+  range(1, (columns[0]?.length ?? 0) + 1).filter((server) =>
+    columns.every((cells) => !cells[server - 1]),
+  );
+
+/**
+ * Returns a value with which the empty rows remove every objection to a slot, or null if no entries
+ * there would. It is enough to try votes in a final ballot, because those can hide any earlier ones.
+ */
+export function findFillingLabel(log: WantedLog<WrittenBallot>, column: number): string | null {
+  const cells = toNumberedLog(log).columns[column] as Column<number>;
+  const emptyRows = listEmptyRows(log);
+  const ballot = getFinalBallot(cells);
+  const isPossibleWith = (label: string): boolean => {
+    const filled = cells.map((cell, i) =>
+      emptyRows.includes(i + 1) ? { label, ballot, isDecided: false } : cell,
+    );
+    return findObjection(filled, String) === null;
+  };
+  return listEntries(cells).find(({ label }) => isPossibleWith(label))?.label ?? null;
+}
+
+/**
+ * Whether `listObjections` gives a definite answer for this slot's cells, so that Paxos can reach
  * them if it finds no objection.
  */
-export function isSettledBySolver(column: Column): boolean {
+export function isSettledBySolver<B>(column: Column<B>): boolean {
   const entries = listEntries(column);
   const hasOneValue = new Set(entries.map(({ label }) => label)).size <= 1;
   const isLeftOpen = entries.every(({ ballot }) => !ballot);
@@ -44,7 +100,7 @@ export function isSettledBySolver(column: Column): boolean {
  * Returns the reason why no correct Paxos can reach this slot's cells, or null if no reason is
  * known.
  */
-export function findObjection(column: Column): Objection | null {
+function findObjection(column: Column<number>, formatBallot: BallotFormat): SlotObjection | null {
   const entries = listEntries(column);
   const majority = majoritySize(column.length);
   const decided = entries.find(({ isDecided }) => isDecided);
@@ -56,8 +112,8 @@ export function findObjection(column: Column): Objection | null {
         server,
         reason: `S${other.server} has decided ${other.label}, and two servers never decide different values.`,
       };
-    const twin = rivals.find((one) => ballot && isSameBallot(one.ballot, ballot));
-    if (twin)
+    const twin = rivals.find((one) => ballot && one.ballot === ballot);
+    if (twin && ballot)
       return {
         server,
         reason: `Ballot ${formatBallot(ballot)} carries ${twin.label} at S${twin.server}, and one ballot never proposes two values here.`,
@@ -79,17 +135,26 @@ export function findObjection(column: Column): Objection | null {
       reason: `A ballot proposes a new value only if a majority has accepted nothing, so ${column.length} servers hold at most ${column.length - majority + 1} different values.`,
     };
   for (const { ballot, label } of entries) {
-    const voters = entries.filter((one) => ballot && isSameBallot(one.ballot, ballot));
-    const later = entries.find(
-      (one) => one.label !== label && compareBallots(one.ballot, ballot) > 0,
-    );
-    if (voters.length >= majority && later)
+    const voters = entries.filter((one) => ballot && one.ballot === ballot);
+    const later = entries.find((one) => one.label !== label && (one.ballot ?? 0) > (ballot ?? 0));
+    if (ballot && voters.length >= majority && later)
       return {
         server: later.server,
         reason: `${label} was chosen in ballot ${formatBallot(ballot)}, so every later ballot must carry ${label}.`,
       };
   }
-  return entries.every((one) => one.ballot || one.isDecided) ? askSolver(column, entries) : null;
+  return entries.every((one) => one.ballot || one.isDecided)
+    ? askSolver(column, entries, formatBallot)
+    : null;
+}
+
+/** Returns an objection to the first slot that Paxos allows but Paxoscope's servers cannot reach. */
+export function findUntoldDecision({ columns }: WantedLog): Objection | null {
+  for (const [column, cells] of columns.entries()) {
+    const objection = findUntoldInSlot(cells);
+    if (objection) return { ...objection, column };
+  }
+  return null;
 }
 
 /**
@@ -98,7 +163,7 @@ export function findObjection(column: Column): Objection | null {
  * that is marked as decided must own a ballot in which a majority can have voted, and that is
  * higher than any ballot with another value.
  */
-export function findUntoldDecision(column: Column): Objection | null {
+function findUntoldInSlot(column: Column): SlotObjection | null {
   const entries = listEntries(column);
   const knowers = entries.filter(({ isDecided }) => isDecided);
   const [first] = knowers;
@@ -108,7 +173,7 @@ export function findUntoldDecision(column: Column): Objection | null {
     (highest, { label, ballot }) => (label === first.label ? highest : maxBallot(highest, ballot)),
     null,
   );
-  const couldDecide = ({ server }: Entry): boolean =>
+  const couldDecide = ({ server }: Entry<Ballot>): boolean =>
     holders.filter(
       ({ ballot }) => !ballot || compareBallots(ballot, nextBallot(server, rival)) >= 0,
     ).length >= majoritySize(column.length);
@@ -125,12 +190,13 @@ export function findUntoldDecision(column: Column): Objection | null {
  * not. A decided cell without a ballot counts as a vote in a final, highest ballot, which does not
  * affect the answer.
  */
-function askSolver(column: Column, entries: readonly Entry[]): Objection | null {
-  const toNumber = ({ round, server }: Ballot): number => (round - 1) * column.length + server;
-  const last =
-    2 * column.length +
-    Math.max(0, ...entries.map(({ ballot }) => (ballot ? toNumber(ballot) : 0)));
-  const numberOf = ({ ballot }: Cell): number => (ballot ? toNumber(ballot) : last);
+function askSolver(
+  column: Column<number>,
+  entries: readonly Entry<number>[],
+  formatBallot: BallotFormat,
+): SlotObjection | null {
+  const last = getFinalBallot(column);
+  const numberOf = ({ ballot }: Cell<number>): number => ballot ?? last;
   const { impossibleBallot, chosenIn } = solve(
     column.map((cell) => cell && { ballot: numberOf(cell), value: cell.label }),
   );

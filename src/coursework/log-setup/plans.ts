@@ -3,6 +3,7 @@
  * what each ballot of a plan should do. A plan is a list of ballots to play, in ascending order.
  */
 
+import { sort } from 'd3-array';
 import { type Ballot, compareBallots, isSameBallot, nextBallot } from '#protocols/shared/ballot';
 import type { Value } from '#protocols/shared/value';
 import type { Address } from '#simulator/address';
@@ -30,6 +31,11 @@ export interface Turn {
    * of the plan could produce instead.
    */
   readonly isEager: boolean;
+  /**
+   * Whether the owner misses its own vote, unless its cell shows that vote or it is to decide. A
+   * later ballot can then propose another value.
+   */
+  readonly ownerAbstains?: boolean;
 }
 
 export const getDecidedLabel = ({ cells }: Goal): string | undefined =>
@@ -102,11 +108,37 @@ export function listQuorums(
 }
 
 /** The ballots that the cells name, in ascending order. */
-export const listBallots = (goals: readonly Goal[]): readonly Ballot[] =>
+export const listGivenBallots = (goals: readonly Goal[]): readonly Ballot[] =>
   goals
     .flatMap(({ cells }) => cells.flatMap((cell) => cell?.ballot ?? []))
     .sort(compareBallots)
     .filter((ballot, i, all) => !isSameBallot(ballot, all[i - 1] ?? null));
+
+/**
+ * Gives a ballot to each accepted cell that has none, slot by slot. Where values are rivals, each
+ * holder gets a ballot of its own. One holder of each value comes first, while a majority still
+ * holds nothing, and the others then adopt their values. Returns null if no such cell has a rival.
+ */
+export function withOwnBallots(goals: readonly Goal[]): readonly Goal[] | null {
+  const isOpen = (cell: Cell | null): boolean => cell !== null && !cell.ballot && !cell.isDecided;
+  const hasRivals = ({ cells }: Goal): boolean =>
+    new Set(cells.flatMap((cell) => cell?.label ?? [])).size > 1;
+  if (!goals.some((goal) => hasRivals(goal) && goal.cells.some(isOpen))) return null;
+  let last = listGivenBallots(goals).at(-1) ?? null;
+  return goals.map((goal) => {
+    const labels = goal.cells.map((cell) => cell?.label);
+    const open = sort(
+      goal.cells.flatMap((cell, i) => (isOpen(cell) ? i : [])),
+      (i) => labels.indexOf(labels[i]) < i,
+      (i) => labels.indexOf(labels[i]),
+    );
+    const cells = open.reduce((all, i) => {
+      if (i === open[0] || hasRivals(goal)) last = nextBallot(i + 1, last);
+      return all.with(i, { ...(all[i] as Cell), ballot: last });
+    }, goal.cells);
+    return { ...goal, cells };
+  });
+}
 
 /**
  * Yields every plan (an ascending list of ballots to play) that adds `count` ballots to the given

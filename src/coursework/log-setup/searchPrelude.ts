@@ -19,9 +19,9 @@ import { type Address, CLERK_ADDRESS_BASE } from '#simulator/address';
 import { createDriver, type Driver } from './driver.ts';
 import { announceDecision, playRound, settleProposers } from './leaderless.ts';
 import { type CellPlace, matchesCell, readCell, type WantedLog } from './log.ts';
-import { type Goal, listBallots, listPlans, type Turn } from './plans.ts';
+import { type Goal, listGivenBallots, listPlans, type Turn, withOwnBallots } from './plans.ts';
 import { parseRequest } from './spelling.ts';
-import { lacksLeadersVote, playTerm, settleLeader } from './withLeader.ts';
+import { lacksLeadersVote, playLearningTerms, playTerm, settleLeader } from './withLeader.ts';
 
 /**
  * A prelude (the scripted steps that set up the log before the run starts), and the cluster
@@ -37,7 +37,20 @@ interface Miss {
   readonly missed: CellPlace;
 }
 
+/** How the ballots of a plan are played. */
+type Style = Omit<Turn, 'ballot' | 'later'>;
+
+/** Plays plans under one protocol. */
+interface Player {
+  readonly styles: readonly Style[];
+  /** Plays one ballot, and returns false if the plan cannot go on. */
+  play(goals: readonly Goal[], turn: Turn): boolean;
+  /** Spreads the decisions after a plan's last ballot. */
+  finish(goals: readonly Goal[]): void;
+}
+
 const MAX_ADDED_BALLOTS = 3;
+const STYLES: readonly Style[] = [{ isEager: false }, { isEager: true }];
 
 /**
  * Searches for a prelude, which is a list of steps that leads real servers to the wanted log. A
@@ -72,49 +85,62 @@ export function* searchPrelude(
   }
 
   /**
-   * Tries sequences of ballots, the shortest first, until one produces the wanted cells. The steps
-   * of that sequence stay in the driver, and its ballots are returned.
+   * Tries sequences of ballots, the shortest first, until one produces the wanted cells. Returns
+   * whether one did. The steps of that sequence stay in the driver.
    */
   function* tryPlans(
     driver: Driver,
     some: readonly Goal[],
-    play: (turn: Turn) => boolean,
-    finish?: () => void,
-  ): Generator<void, readonly Ballot[] | null> {
+    player: Player,
+  ): Generator<void, boolean> {
     const owners = sort(driver.servers, (server) => -rateOwner(server, some));
-    let [tried, fewestMisses] = [0, Number.POSITIVE_INFINITY];
-    for (const count of range(MAX_ADDED_BALLOTS + 1))
-      for (const ballots of listPlans(listBallots(some), count, owners))
-        for (const isEager of ballots.length > 1 ? [false, true] : [false]) {
-          if (tried++ > maxPlans) return null;
-          const isReached = driver.attempt(() => {
-            ballots.every((ballot, i) => play({ ballot, later: ballots.slice(i + 1), isEager }));
-            finish?.();
-            const misses = listMisses(driver.getWorld(), some);
-            if (misses.length < fewestMisses) missed = misses[0] ?? missed;
-            fewestMisses = Math.min(fewestMisses, misses.length);
-            return misses.length === 0;
-          });
-          if (isReached) return ballots;
-          yield;
+    let fewestMisses = Number.POSITIVE_INFINITY;
+    const reaches = (aims: readonly Goal[], ballots: readonly Ballot[], style: Style): boolean =>
+      driver.attempt(() => {
+        ballots.every((ballot, i) =>
+          player.play(aims, { ballot, later: ballots.slice(i + 1), ...style }),
+        );
+        player.finish(aims);
+        const misses = listMisses(driver.getWorld(), some);
+        if (misses.length < fewestMisses) missed = misses[0] ?? missed;
+        fewestMisses = Math.min(fewestMisses, misses.length);
+        return misses.length === 0;
+      });
+    function* search(aims: readonly Goal[], limit: number): Generator<void, boolean> {
+      let tried = 0;
+      for (const count of range(MAX_ADDED_BALLOTS + 1))
+        for (const ballots of listPlans(listGivenBallots(aims), count, owners)) {
+          if (tried++ > limit) return false;
+          for (const style of player.styles.slice(0, ballots.length > 1 ? undefined : 1)) {
+            if (reaches(aims, ballots, style)) return true;
+            yield;
+          }
         }
-    return null;
+      return false;
+    }
+    if (yield* search(some, maxPlans)) return true;
+    const numbered = withOwnBallots(some);
+    return numbered !== null && (yield* search(numbered, maxPlans / 10));
   }
 
   function* buildWithLeader(driver: Driver, callsSelf: boolean): Generator<void, boolean> {
-    const play = (turn: Turn): boolean => playTerm(driver, goals, turn, callsSelf);
-    const ballots = yield* tryPlans(driver, goals, play);
-    const last = ballots?.at(-1);
-    if (last) settleLeader(driver, log, goals, last);
-    return ballots !== null;
+    const play: Player['play'] = (aims, turn) => playTerm(driver, aims, turn, callsSelf);
+    const isReached = yield* tryPlans(driver, goals, {
+      styles: STYLES,
+      play,
+      finish: (aims) => playLearningTerms(driver, aims, (turn) => play(aims, turn)),
+    });
+    if (isReached) settleLeader(driver, log, goals);
+    return isReached;
   }
 
   function* buildWithoutLeader(driver: Driver): Generator<void, boolean> {
-    for (const goal of goals) {
-      const play = (turn: Turn): boolean => playRound(driver, goal, turn);
-      const finish = (): void => announceDecision(driver, goal);
-      if (!(yield* tryPlans(driver, [goal], play, finish))) return false;
-    }
+    const player: Player = {
+      styles: [...STYLES, { isEager: false, ownerAbstains: true }],
+      play: ([goal], turn) => playRound(driver, goal as Goal, turn),
+      finish: ([goal]) => announceDecision(driver, goal as Goal),
+    };
+    for (const goal of goals) if (!(yield* tryPlans(driver, [goal], player))) return false;
     settleProposers(driver, goals);
     return true;
   }

@@ -4,6 +4,7 @@
  * which the ballot's owner is elected, proposes and decides.
  */
 
+import { sort } from 'd3-array';
 import { getProtocolOf } from '#protocols/registry/protocols';
 import {
   getFirstRetainedSlot,
@@ -12,11 +13,17 @@ import {
   getSlotState,
   isLeading,
 } from '#protocols/registry/serverQueries';
-import { type Ballot, compareBallots, isSameBallot } from '#protocols/shared/ballot';
+import {
+  type Ballot,
+  compareBallots,
+  isSameBallot,
+  maxBallot,
+  nextBallot,
+} from '#protocols/shared/ballot';
 import { NO_OP } from '#protocols/shared/value';
 import type { Address } from '#simulator/address';
 import type { Driver } from './driver.ts';
-import { getLabel, type WantedLog } from './log.ts';
+import { type Cell, getLabel, matchesCell, type WantedLog } from './log.ts';
 import {
   type Goal,
   getDecidedLabel,
@@ -63,6 +70,13 @@ function knowsNoMore(driver: Driver, goals: readonly Goal[], server: Address): b
   );
 }
 
+/** Returns the highest ballot with which a server campaigns or leads. */
+const getLastBallot = (driver: Driver): Ballot | null =>
+  driver.servers.reduce<Ballot | null>((last, server) => {
+    const state = driver.getState(server);
+    return maxBallot(last, (state && getProtocolOf(state).getCampaign(state)?.ballot) ?? null);
+  }, null);
+
 function getProposedLabel(driver: Driver, server: Address, slot: number): string | null {
   const state = driver.getState(server);
   const proposal = state && getProposal(state, slot);
@@ -93,10 +107,15 @@ export function playTerm(
     const unplaced = listUnplacedLabels(driver, goal);
     return unplaced.length && new Set([...unplaced, getDecidedLabel(goal) ?? unplaced[0]]).size;
   }
+  // A ballot that no cell shows may have left a hidden vote, from which a later one took its value.
+  const isAdded = goals.every((goal) => getLabelAt(goal, ballot) === undefined);
+  const votesAhead = (cell: Cell | null | undefined): boolean =>
+    !cell?.isDecided && hidesVote(cell, ballot);
   const isDue = (goal: Goal): boolean =>
     getLabelAt(goal, ballot) !== undefined ||
     countValuesToCome(goal) > (isEager ? 0 : later.length) ||
-    isToDecide(goal);
+    isToDecide(goal) ||
+    (isAdded && votesAhead(goal.cells[owner - 1]));
   const due = goals.filter(isDue);
   const labels = goals.map((goal) => pickLabel(driver, goal, ballot) ?? NO_OP);
 
@@ -159,6 +178,42 @@ export function playTerm(
 }
 
 /**
+ * Adds terms for the servers that still lack decisions, once all other cells
+ * are right. A follower learns only the slots before its leader's first hole, so a server must lead
+ * to learn a later one.
+ */
+export function playLearningTerms(
+  driver: Driver,
+  goals: readonly Goal[],
+  play: (turn: Turn) => boolean,
+): void {
+  const listMisses = () =>
+    goals.flatMap(({ slot, cells }) =>
+      cells.flatMap((cell, i) =>
+        matchesCell(driver.getCell(i + 1, slot), cell) ? [] : { cell, server: i + 1 },
+      ),
+    );
+  const misses = listMisses();
+  if (!misses.every(({ cell }) => cell?.isDecided)) return;
+  // A new leader learns all that its majority knows, so those that are to know least go first.
+  const learners = sort(
+    new Set(misses.map(({ server }) => server)),
+    (server) => goals.filter(({ cells }) => cells[server - 1]?.isDecided).length,
+  );
+  for (const server of learners) {
+    const ballot = nextBallot(server, getLastBallot(driver));
+    const helps = (): boolean => {
+      if (!play({ ballot, later: [], isEager: true })) return false;
+      const left = listMisses();
+      return left.length < misses.length && left.every(({ cell }) => cell?.isDecided);
+    };
+    if (!driver.attempt(helps)) continue;
+    playLearningTerms(driver, goals, play);
+    return;
+  }
+}
+
+/**
  * Delivers each heartbeat in flight, from any leader, that makes a follower learn decisions which
  * the wanted log shows for it, and no others.
  */
@@ -200,8 +255,9 @@ export function settleLeader(
   driver: Driver,
   { crashed, successor }: WantedLog,
   goals: readonly Goal[],
-  ballot: Ballot,
 ): void {
+  const ballot = getLastBallot(driver);
+  if (!ballot) return;
   const owner = ballot.server;
   for (const to of driver.servers) if (!crashed.includes(to)) driver.deliver('p1a', { to, ballot });
   const hasHiddenProposal = goals.some(({ slot, cells }) => {

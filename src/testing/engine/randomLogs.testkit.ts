@@ -123,3 +123,44 @@ export function createRandomLogScenario(protocol, seed) {
     ? createRandomLogScenario(protocol, seed + 100_000)
     : createLogScenario(built, typed);
 }
+
+/**
+ * Returns a log, as a typed grid, that textbook Paxos allows. It plays random ballots in up to four
+ * independent slots, with proposers that are separate from the acceptors, and uses no code of the
+ * product. Any server that holds a chosen value may have decided it.
+ */
+export function sampleTextbookLog(seed) {
+  const pick = createPicker('textbook', seed);
+  const size = seed % 2 === 0 ? 3 : 5;
+  const pickSome = (count) =>
+    range(size)
+      .map((server) => [pick(1000), server])
+      .sort(([a], [b]) => a - b)
+      .slice(0, count)
+      .map(([, server]) => server);
+  const ballots = range(3 * size).filter(() => pick(size) === 0);
+  const columns = range(1 + pick(4)).map((slot) => {
+    const votes = range(size).map(() => null);
+    let chosen = null;
+    for (const ballot of ballots.filter(() => pick(3) > 0)) {
+      const reports = pickSome((size + 1) / 2).flatMap((server) => votes[server] ?? []);
+      const highest = reports.sort((a, b) => b.ballot - a.ballot)[0];
+      const value = highest?.value ?? `v${slot}x${ballot}`;
+      const voters = pickSome(pick([1, 1, 2, 1 + pick(size)]));
+      for (const server of voters) votes[server] = { ballot, value };
+      if (voters.length > size / 2) chosen = value;
+    }
+    return votes.map((vote) => {
+      if (!vote) return { text: '', decided: false };
+      if (vote.value === chosen && pick(2) === 0) return { text: chosen, decided: true };
+      const ballot = `${1 + Math.floor(vote.ballot / size)}.S${1 + (vote.ballot % size)}`;
+      return { text: `${vote.value} ${ballot}`, decided: false };
+    });
+  });
+  if (!columns.flat().some(({ text }) => text)) return sampleTextbookLog(seed + 100_000);
+  const getCell = (server, slot) => columns[slot]?.[server] ?? { text: '', decided: false };
+  return {
+    rows: range(size).map((i) => range(SLOTS).map((slot) => getCell(i, slot))),
+    crashed: [],
+  };
+}

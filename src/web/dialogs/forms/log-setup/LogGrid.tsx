@@ -4,19 +4,22 @@ import {
   Fragment,
   type KeyboardEvent,
   type ReactElement,
-  useEffect,
+  type RefObject,
   useId,
+  useLayoutEffect,
   useRef,
+  useState,
 } from 'react';
 import type { Refusal } from '#coursework/log-setup/buildLog';
 import type { CellPlace } from '#coursework/log-setup/log';
-import { parseRows } from '#coursework/log-setup/spelling';
+import { isOneCell } from '#coursework/log-setup/paste/readPaste';
+import { isSlotMap } from '#coursework/log-setup/spelling';
 import { LOG_GRID } from '#engine/scenario/format/limits';
 import { getProtocol } from '#protocols/registry/protocols';
 import { phrase, toPhrase } from '#protocols/shared/phrase';
 import { type Address, formatAddress } from '#simulator/address';
 import { usePhraseFormatter } from '../../../hooks/useVocabulary.ts';
-import { getCell, getCellLooks, type LogDraft, withCell, withPastedRows } from './logDraft.ts';
+import { getCell, getCellLooks, type LogDraft, withCell } from './logDraft.ts';
 import '../../../design-system/badges.css';
 
 interface LogGridProps {
@@ -26,8 +29,12 @@ interface LogGridProps {
    * reason is shown under its row.
    */
   readonly refusal: Refusal | null;
+  /** The id of the typing instructions, which describe the first cell when the dialog opens. */
+  readonly hintId: string;
+  readonly table: RefObject<HTMLTableElement | null>;
   onChange(draft: LogDraft): void;
-  onRefuse(refusal: Refusal): void;
+  /** Called for a pasted text that is more than one cell. */
+  onPaste(text: string, place: CellPlace): void;
 }
 
 /** How far each arrow key moves the focus in the grid, as `[rows, columns]`. */
@@ -38,8 +45,10 @@ const ARROW_STEPS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowRight: [0, 1],
 };
 
-function focusCell(table: HTMLElement | null, { server, column }: CellPlace): void {
-  const field = table?.querySelector<HTMLInputElement>(`[name="cell-${server}-${column}"]`);
+const getFieldName = ({ server, column }: CellPlace): string => `cell-${server}-${column}`;
+
+export function focusCell(table: HTMLElement | null, place: CellPlace): void {
+  const field = table?.querySelector<HTMLInputElement>(`[name="${getFieldName(place)}"]`);
   field?.focus();
   field?.select();
 }
@@ -48,18 +57,28 @@ function focusCell(table: HTMLElement | null, { server, column }: CellPlace): vo
  * The grid in which the user types a replicated log. It has a row for each server, and a text field
  * for each slot.
  */
-export function LogGrid({ draft, refusal, onChange, onRefuse }: LogGridProps): ReactElement {
-  const table = useRef<HTMLTableElement>(null);
-  const reasonId = useId();
+export function LogGrid(props: LogGridProps): ReactElement {
+  const { draft, refusal, hintId, table, onChange, onPaste } = props;
+  const reason = useRef<HTMLParagraphElement>(null);
+  const id = useId();
+  const [hasLeftCell, setHasLeftCell] = useState(false);
+  // A cell's problem is its description, but not while the user is typing there or the alert is
+  // saying it. A screen reader would otherwise speak it at each key, or twice.
+  const [quietCell, setQuietCell] = useState<string | null>(null);
+  const [leftProblem, setLeftProblem] = useState('');
   const { first, slotName } = getProtocol(draft.protocol);
   const text = usePhraseFormatter();
   const decided = text(phrase`decided`);
   const looks = getCellLooks(draft);
   const nameCell = ({ server, column }: CellPlace): string =>
     `${formatAddress(server)}, ${slotName} ${first + column}`;
-  useEffect(() => {
-    if (refusal) focusCell(table.current, refusal);
-  }, [refusal]);
+  useLayoutEffect(() => {
+    if (!refusal) return;
+    focusCell(table.current, refusal);
+    setQuietCell(getFieldName(refusal));
+    setLeftProblem('');
+    reason.current?.scrollIntoView({ block: 'nearest' });
+  }, [refusal, table]);
 
   function move(event: KeyboardEvent<HTMLInputElement>, { server, column }: CellPlace): void {
     const [down, right] = ARROW_STEPS[event.key] ?? [0, 0];
@@ -74,13 +93,24 @@ export function LogGrid({ draft, refusal, onChange, onRefuse }: LogGridProps): R
   }
 
   function paste(event: ClipboardEvent, place: CellPlace): void {
-    const rows = parseRows(event.clipboardData.getData('text/plain'));
-    const isOneCell = rows.length === 1 && rows[0]?.cells.length === 1 && !rows[0].server;
-    if (isOneCell) return;
+    const pasted = event.clipboardData.getData('text/plain');
+    if (isOneCell(pasted)) return;
     event.preventDefault();
-    const pasted = withPastedRows(draft, place, rows);
-    if (typeof pasted === 'string') onRefuse({ ...place, kind: 'unreadable', reason: pasted });
-    else onChange(pasted);
+    onPaste(pasted, place);
+  }
+
+  function type(typed: string, place: CellPlace): void {
+    setQuietCell(getFieldName(place));
+    if (isSlotMap(typed)) onPaste(typed, place);
+    else onChange(withCell(draft, place, { ...getCell(draft, place), text: typed }));
+  }
+
+  /** Has a screen reader say why the cell cannot be read, if the user has just typed into it. */
+  function leave(place: CellPlace, problem?: string): void {
+    const isNews = problem && !refusal && quietCell === getFieldName(place);
+    setLeftProblem(isNews ? `${nameCell(place)}: ${problem}` : '');
+    setQuietCell(null);
+    setHasLeftCell(true);
   }
 
   function setCrashed(server: Address, isCrashed: boolean): void {
@@ -91,26 +121,34 @@ export function LogGrid({ draft, refusal, onChange, onRefuse }: LogGridProps): R
   function renderCell(place: CellPlace): ReactElement {
     const { server, column } = place;
     const cell = getCell(draft, place);
-    const { state, colour } = looks[column]?.[server - 1] ?? {};
+    const { state, colour, problem } = looks[column]?.[server - 1] ?? {};
     const isRefused = refusal?.server === server && refusal.column === column;
+    const name = getFieldName(place);
+    const isFirst = server === 1 && column === 0;
+    const description = isRefused ? `${id}-reason` : problem && `${id}-${name}`;
+    const hint = isFirst && !hasLeftCell ? hintId : undefined;
     return (
       <td key={column} data-state={state} data-look={colour} data-refused={isRefused || undefined}>
         <input
-          name={`cell-${server}-${column}`}
+          name={name}
           aria-label={nameCell(place)}
           aria-invalid={isRefused || state === 'unreadable'}
-          aria-describedby={isRefused ? reasonId : undefined}
+          aria-describedby={(quietCell !== name && description) || hint}
           value={cell.text}
           autoCapitalize="off"
           autoComplete="off"
           spellCheck={false}
-          data-focus={(server === 1 && column === 0) || undefined}
-          onChange={({ target }) =>
-            onChange(withCell(draft, place, { ...cell, text: target.value }))
-          }
+          data-focus={isFirst || undefined}
+          onChange={({ target }) => type(target.value, place)}
+          onBlur={() => leave(place, problem)}
           onKeyDown={(event) => move(event, place)}
           onPaste={(event) => paste(event, place)}
         />
+        {problem && (
+          <span id={`${id}-${name}`} hidden>
+            {problem}
+          </span>
+        )}
         <label>
           <input
             type="checkbox"
@@ -126,25 +164,27 @@ export function LogGrid({ draft, refusal, onChange, onRefuse }: LogGridProps): R
     );
   }
 
-  function renderRefusal({ reason, suggestion, ...place }: Refusal): ReactElement {
+  function renderRefusal({ reason: why, kind, suggestion, ...place }: Refusal): ReactElement {
     return (
       <tr>
-        <td colSpan={LOG_GRID.slots + 1}>
+        <td colSpan={LOG_GRID.slots + 2}>
           <div className="log-setup-refusal">
-            <p id={reasonId} className="form-error" role="alert">
+            <p ref={reason} id={`${id}-reason`} className="form-error" role="alert">
               <b>{nameCell(place)}:</b>{' '}
-              {text(toPhrase(suggestion ? `${reason} ${suggestion.description}` : reason))}
+              {text(toPhrase(suggestion ? `${why} ${suggestion.description}` : why))}
             </p>
             {suggestion && (
               <button
                 type="button"
                 className="button"
                 onClick={() => {
-                  onChange(withCell(draft, suggestion, suggestion.cell));
-                  focusCell(table.current, suggestion);
+                  onChange(
+                    suggestion.cells.reduce((all, one) => withCell(all, one, one.cell), draft),
+                  );
+                  focusCell(table.current, suggestion.cells[0] ?? place);
                 }}
               >
-                Make this change
+                {kind === 'emptyRows' ? 'Fill in empty rows' : 'Make this change'}
               </button>
             )}
           </div>
@@ -158,10 +198,11 @@ export function LogGrid({ draft, refusal, onChange, onRefuse }: LogGridProps): R
       <table ref={table} aria-label="Log">
         <thead>
           <tr>
-            <th scope="col">{slotName}</th>
+            <th scope="col">server</th>
+            <th scope="col">crashed</th>
             {range(first, first + LOG_GRID.slots).map((slot) => (
               <th key={slot} scope="col">
-                {slot}
+                {slotName} {slot}
               </th>
             ))}
           </tr>
@@ -170,8 +211,10 @@ export function LogGrid({ draft, refusal, onChange, onRefuse }: LogGridProps): R
           {range(1, draft.size + 1).map((server) => (
             <Fragment key={server}>
               <tr>
-                <th scope="row">
-                  <span translate="no">{formatAddress(server)}</span>
+                <th scope="row" translate="no">
+                  {formatAddress(server)}
+                </th>
+                <td className="log-setup-crashed">
                   <label>
                     <input
                       type="checkbox"
@@ -179,9 +222,8 @@ export function LogGrid({ draft, refusal, onChange, onRefuse }: LogGridProps): R
                       checked={draft.crashed.includes(server)}
                       onChange={({ target }) => setCrashed(server, target.checked)}
                     />
-                    crashed
                   </label>
-                </th>
+                </td>
                 {range(LOG_GRID.slots).map((column) => renderCell({ server, column }))}
               </tr>
               {refusal?.server === server && renderRefusal(refusal)}
@@ -189,6 +231,9 @@ export function LogGrid({ draft, refusal, onChange, onRefuse }: LogGridProps): R
           ))}
         </tbody>
       </table>
+      <span className="visually-hidden" aria-live="polite">
+        {leftProblem}
+      </span>
     </div>
   );
 }

@@ -1,17 +1,20 @@
 import { range } from 'd3-array';
-import { type FormEvent, type ReactElement, useEffect, useState } from 'react';
+import { type FormEvent, type ReactElement, useEffect, useId, useRef, useState } from 'react';
 import { buildLog, type Refusal } from '#coursework/log-setup/buildLog';
-import { PRESETS } from '#coursework/log-setup/presets';
+import type { CellPlace } from '#coursework/log-setup/log';
+import { MAX_PASTE_LENGTH, readPaste } from '#coursework/log-setup/paste/readPaste';
+import { PRESETS, type Preset } from '#coursework/log-setup/presets';
 import type { Scenario } from '#engine/scenario/format/index';
 import { LOG_GRID } from '#engine/scenario/format/limits';
 import { startTimeBudget } from '#engine/session/playback/core/chunkedWork';
 import { createLogCluster, createLogScenario, openLogRun } from '#engine/session/sandbox/logRun';
+import type { Session } from '#engine/session/session';
 import type { ProtocolName } from '#protocols/api/settings';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatAddress } from '#simulator/address';
 import { Dialog } from '../../../design-system/Dialog.tsx';
 import { usePageSession, useSession } from '../../../hooks/useSession.ts';
-import { LogGrid } from './LogGrid.tsx';
+import { focusCell, LogGrid } from './LogGrid.tsx';
 import {
   getFirstDraft,
   LEADER_PROTOCOL,
@@ -19,7 +22,9 @@ import {
   type LogDraft,
   toDraft,
   toTypedLog,
+  withPaste,
 } from './logDraft.ts';
+import { RefusedPasteEditor } from './RefusedPasteEditor.tsx';
 import './logSetupForm.css';
 
 /**
@@ -37,7 +42,12 @@ export function LogSetupForm(): ReactElement {
   );
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const [isBuilding, setIsBuilding] = useState(false);
+  // The count makes a screen reader speak a repeated message again.
+  const [news, setNews] = useState({ text: '', count: 0 });
+  const table = useRef<HTMLTableElement>(null);
+  const hintId = useId();
   const typed = toTypedLog(draft);
+  const { refusedPaste } = draft;
 
   useEffect(() => {
     if (!isBuilding) return;
@@ -47,7 +57,9 @@ export function LogSetupForm(): ReactElement {
       if ('reason' in result) return setRefusal(result);
       unfinishedDrafts.delete(scenario);
       session.openForm(null);
-      openLogRun(session, createLogScenario(result, log));
+      const { ballotNote, ...built } = result;
+      openLogRun(session, createLogScenario(built, log));
+      if (ballotNote) addToToast(session, ballotNote);
     });
   }, [isBuilding, draft, scenario, session]);
 
@@ -56,6 +68,36 @@ export function LogSetupForm(): ReactElement {
     setDraft(next);
     setRefusal(null);
     setIsBuilding(false);
+    setNews((old) => ({ ...old, text: '' }));
+  }
+
+  function tell(text: string): void {
+    setNews(({ count }) => ({ text, count: count + 1 }));
+  }
+
+  function paste(text: string, { server, column }: CellPlace): void {
+    const read = readPaste(text, { server, column, protocol: draft.protocol, size: draft.size });
+    if (typeof read === 'string') {
+      const kept = text.length > MAX_PASTE_LENGTH ? null : text;
+      change({ ...draft, refusedPaste: { server, column, text: kept, reason: read } });
+      tell('');
+      return;
+    }
+    change(withPaste(draft, read));
+    tell(read.note);
+    // The focus may be in the editor of a refused paste, or in a row that is about to disappear.
+    focusCell(table.current, { server: server > read.size ? 1 : server, column });
+  }
+
+  function choosePreset({ summary, log }: Preset): void {
+    change(toDraft(LEADER_PROTOCOL, log));
+    const crashes = log.crashed.map((server) => ` ${formatAddress(server)} has crashed.`).join('');
+    tell(`The grid now shows a log of Multi-Paxos.${crashes} ${summary}.`);
+  }
+
+  function clear(): void {
+    change(toDraft(draft.protocol, undefined, draft.size));
+    tell('The grid is empty.');
   }
 
   function begin(event: FormEvent): void {
@@ -73,22 +115,18 @@ export function LogSetupForm(): ReactElement {
     <Dialog title="Set up a log" className="log-setup" onClose={() => session.openForm(null)}>
       <form className="form" onSubmit={begin}>
         <div className="log-setup-line">
-          {PRESETS.map(({ title, summary, log }) => (
+          {PRESETS.map((preset) => (
             <button
-              key={title}
+              key={preset.title}
               type="button"
               className="button"
-              title={summary}
-              onClick={() => change(toDraft(LEADER_PROTOCOL, log))}
+              title={preset.summary}
+              onClick={() => choosePreset(preset)}
             >
-              {title}
+              {preset.title}
             </button>
           ))}
-          <button
-            type="button"
-            className="button button-plain"
-            onClick={() => change(toDraft(draft.protocol, undefined, draft.size))}
-          >
+          <button type="button" className="button button-plain" onClick={clear}>
             Clear
           </button>
           <div className="log-setup-cluster">
@@ -118,12 +156,26 @@ export function LogSetupForm(): ReactElement {
             </select>
           </div>
         </div>
-        <LogGrid {...{ draft, refusal }} onChange={change} onRefuse={setRefusal} />
-        <p className="log-setup-hint">
+        <p id={hintId} className="log-setup-hint">
           Type <code>a=1</code>, <code>append(a,2)</code>, <code>get a</code>, <code>no-op</code> or
-          a name such as <code>A</code>. A ballot may follow: <code>A 1.S2</code>. You can also
-          paste rows, with <code>_</code> for a hole.
+          a name such as <code>A</code>, with a ballot if you like: <code>A 1.S2</code>. You can
+          also paste a table.
         </p>
+        <LogGrid {...{ draft, refusal, hintId, table }} onChange={change} onPaste={paste} />
+        <p className="log-setup-news" role="status">
+          <span key={news.count}>{news.text}</span>
+        </p>
+        {refusedPaste && (
+          <RefusedPasteEditor
+            key={news.count}
+            paste={refusedPaste}
+            onChange={(edited) => {
+              change({ ...draft, refusedPaste: edited });
+              if (!edited) focusCell(table.current, { server: 1, column: 0 });
+            }}
+            onRetry={() => paste(refusedPaste.text ?? '', refusedPaste)}
+          />
+        )}
         <div className="log-setup-line">
           {getProtocol(draft.protocol).hasLeader && (
             <select
@@ -154,6 +206,12 @@ export function LogSetupForm(): ReactElement {
       </form>
     </Dialog>
   );
+}
+
+/** Shows a sentence in a toast, after whatever the opening of the run has already put there. */
+function addToToast({ store, notices }: Session, sentence: string): void {
+  const { toast } = store.getState();
+  notices.showToast(toast ? `${toast.text} ${sentence}` : sentence, toast?.undo);
 }
 
 /** Runs a generator a few milliseconds at a time, so that the page stays responsive. Returns a function that stops it. */

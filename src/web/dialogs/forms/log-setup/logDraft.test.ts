@@ -1,14 +1,17 @@
 import { expect, test } from 'vitest';
-import { parseRows } from '#coursework/log-setup/spelling';
+import { readPaste } from '#coursework/log-setup/paste/readPaste';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
 import { buildScenario, typeLog } from '#testing/engine/randomLogs.testkit';
-import { getCellLooks, getFirstDraft, toDraft, toTypedLog, withPastedRows } from './logDraft.ts';
+import { getCellLooks, getFirstDraft, toDraft, toTypedLog, withPaste } from './logDraft.ts';
 
 const FIRST = { server: 1, column: 0 };
 const listTexts = (draft) => toTypedLog(draft).rows.map((row) => row.map(({ text }) => text));
-const paste = (text, from = FIRST, draft = toDraft('multi')) =>
-  withPastedRows(draft, from, parseRows(text));
+
+function paste(text, from = FIRST, draft = toDraft('multi')) {
+  const read = readPaste(text, { ...draft, ...from });
+  return typeof read === 'string' ? read : withPaste(draft, read);
+}
 
 test('the grid opens empty, or with the log that was typed for this run', () => {
   expect(listTexts(getFirstDraft(createSandboxScenario()))).toEqual([[], [], []]);
@@ -27,10 +30,20 @@ test('pasted rows fill the grid from their cell on, and their holes empty cells'
   ]);
 });
 
+test('a whole table replaces the grid and its ticks, and a named row replaces only that row', () => {
+  const draft = toDraft('multi', typeLog(['X! | X!', 'X! | X!', 'X!', 'X', 'X'], { crashed: [1] }));
+  expect(toTypedLog(paste('S1: A\nS2: B', { server: 3, column: 4 }, draft))).toEqual({
+    rows: [[{ text: 'A' }], [{ text: 'B' }], []],
+    crashed: [],
+  });
+  const { rows, crashed } = toTypedLog(paste('S2: A', FIRST, draft));
+  expect([rows[0], rows[1], crashed]).toEqual([draft.rows[0], [{ text: 'A' }], [1]]);
+});
+
 test('a fourth pasted row adds servers, and rows that do not fit are refused whole', () => {
   expect(listTexts(paste('A\nA\nA\nB'))).toEqual([['A'], ['A'], ['A'], ['B'], []]);
-  expect(paste('A\nA\nA\nA\nA\nA')).toMatch(/^Nothing was pasted/);
-  expect(paste('A, B', { server: 1, column: 7 })).toMatch(/^Nothing was pasted/);
+  expect(paste('A\nA\nA\nA\nA\nA')).toMatch(/^The rows do not fit/);
+  expect(paste('A, B', { server: 1, column: 7 })).toMatch(/^The rows do not fit/);
 });
 
 test('fewer servers hide their rows and choices, and more servers bring them back', () => {

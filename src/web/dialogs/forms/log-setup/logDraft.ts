@@ -1,8 +1,9 @@
 /* The contents of the *Set up a log* form, and the functions that edit them. */
 
-import { max, range } from 'd3-array';
+import { range } from 'd3-array';
 import type { CellPlace } from '#coursework/log-setup/log';
-import { type PastedRow, parseCell } from '#coursework/log-setup/spelling';
+import type { PastedLog } from '#coursework/log-setup/paste/readPaste';
+import { parseCell } from '#coursework/log-setup/spelling';
 import { BADGE_STYLE_COUNT } from '#engine/narration/facts/valueBadges';
 import type { Scenario } from '#engine/scenario/format/index';
 import { LOG_GRID } from '#engine/scenario/format/limits';
@@ -21,6 +22,14 @@ export interface LogDraft extends Omit<TypedLog, 'successor'> {
    */
   readonly size: number;
   readonly successor: Address | null;
+  readonly refusedPaste?: RefusedPaste | null;
+}
+
+/** A paste that changed nothing, and the cell into which it was pasted. */
+export interface RefusedPaste extends CellPlace {
+  /** The text, which the user can edit. It is null if it is too long for that. */
+  readonly text: string | null;
+  readonly reason: string;
 }
 
 export const LOG_PROTOCOLS = PROTOCOLS.filter(({ name }) => allowsPrelude(name));
@@ -70,28 +79,14 @@ export function withCell(
   return { ...draft, rows: rows.with(server - 1, row) };
 }
 
-/**
- * Pastes rows into the grid, starting at the cell `from`, and adds servers if the rows need them.
- * Returns the new draft, or an error message if the rows do not fit.
- */
-export function withPastedRows(
-  draft: LogDraft,
-  from: CellPlace,
-  rows: readonly PastedRow[],
-): LogDraft | string {
-  const pasted = rows.flatMap(({ server, cells }, i) =>
-    cells.map((text, j) => ({ server: server || from.server + i, column: from.column + j, text })),
-  );
-  const used = pasted.filter(({ text }) => text !== '');
-  const size = findSize(Math.max(draft.size, max(used, ({ server }) => server) ?? 0));
-  if (!size || used.some(({ column }) => column >= LOG_GRID.slots))
-    return `Nothing was pasted, because the rows do not fit from this cell on. The grid has at most ${max(LOG_GRID.sizes)} rows of ${LOG_GRID.slots} cells.`;
-  return pasted
-    .filter(({ server, column }) => server <= size && column < LOG_GRID.slots)
-    .reduce<LogDraft>(
-      (all, { text, ...place }) => withCell(all, place, { ...getCell(all, place), text }),
-      { ...draft, size },
-    );
+/** Writes a paste into the grid. The cells that it covers lose their ticks. */
+export function withPaste(draft: LogDraft, { cells, isWhole, size }: PastedLog): LogDraft {
+  return cells.reduce<LogDraft>((all, { text, ...place }) => withCell(all, place, { text }), {
+    ...draft,
+    ...(isWhole && EMPTY_LOG),
+    size,
+    refusedPaste: null,
+  });
 }
 
 /**
@@ -112,6 +107,8 @@ export function toTypedLog(draft: LogDraft): TypedLog {
 /** The state and colour with which a cell of the typed log is drawn. */
 export interface CellLook {
   readonly state: 'empty' | 'unreadable' | 'accepted' | 'decided';
+  /** Why the cell is unreadable. */
+  readonly problem?: string;
   /**
    * The colour of the cell's value, for the `data-look` attribute: an index into the value colours,
    * or `none` for a no-op.
@@ -129,7 +126,7 @@ export function getCellLooks(draft: LogDraft): readonly (readonly CellLook[])[] 
     range(1, draft.size + 1).map((server): CellLook => {
       const cell = parseCell(getCell(draft, { server, column }), draft.size);
       if (cell === null) return { state: 'empty' };
-      if (typeof cell === 'string') return { state: 'unreadable' };
+      if (typeof cell === 'string') return { state: 'unreadable', problem: cell };
       const state = cell.isDecided ? 'decided' : 'accepted';
       if (cell.label === NO_OP) return { state, colour: 'none' };
       if (!labels.includes(cell.label)) labels.push(cell.label);
