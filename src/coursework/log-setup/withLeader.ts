@@ -265,5 +265,29 @@ export function settleLeader(
     return label !== null && !cells.some((cell) => cell?.label === label);
   });
   const state = driver.getState(owner);
-  if (state && isLeading(state) && (hasHiddenProposal || successor)) driver.reboot(owner);
+  const leads = state !== null && isLeading(state);
+  if (leads && (hasHiddenProposal || successor)) driver.reboot(owner);
+  const goesOn = leads && !hasHiddenProposal && !successor && !crashed.includes(owner);
+  if (!goesOn && !isShown(driver, goals, ballot)) forgetLeader(driver, ballot);
+}
+
+/** Whether the log shows this ballot, which it does in a cell that is accepted but not decided. */
+const isShown = (driver: Driver, goals: readonly Goal[], ballot: Ballot): boolean =>
+  goals.some(({ slot }) =>
+    driver.servers.some((server) => {
+      const cell = driver.getCell(server, slot);
+      return cell?.isDecided === false && isSameBallot(cell.ballot, ballot);
+    }),
+  );
+
+/**
+ * Leaves every server without a leader to wait for, so that no caption names the owner of `last`.
+ * Each starts an election that nobody hears of, and restarts. All use one round, so that whichever
+ * server times out next outbids the others.
+ */
+function forgetLeader(driver: Driver, last: Ballot): void {
+  for (const server of driver.servers) {
+    campaign(driver, { round: last.round + 1, server });
+    driver.reboot(server);
+  }
 }

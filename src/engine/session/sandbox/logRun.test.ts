@@ -46,6 +46,22 @@ test('Start over returns to the log, and its notice leads to an empty run', () =
   expect(run.state().scenario.cluster).toMatchObject({ protocol: 'multi', toSelf: 'call' });
 });
 
+test('no caption names a leader that led only before the run', () => {
+  const row = 'put(a, 1)! | | | append(a, 2)!';
+  const run = openLog(typeLog([row, row, row]));
+  const captions = [run.caption()];
+  while (run.state().trace.messages.length === 0) {
+    run.step();
+    captions.push(run.caption());
+  }
+  const [{ from: candidate }] = run.state().trace.messages;
+  run.session.playback.seek(0);
+  const [{ caption: election }] = run.goByPhase(1);
+  expect(captions[0]).not.toMatch(/S\d/);
+  for (const caption of captions.slice(1)) expect(new Set(caption.match(/S\d/g)).size, caption).toBeLessThan(2);
+  expect(new Set(election.match(/S\d/g))).toEqual(new Set([`S${candidate}`]));
+});
+
 test('with S1 running, the takeover adopts A, and the two branches differ in slot 1', () => {
   const run = openLog(TAKEOVER);
   run.rest();
