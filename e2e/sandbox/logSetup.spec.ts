@@ -64,7 +64,7 @@ test('a log is typed, refused and mended by keyboard alone', async ({ page }) =>
     await keyboard.type(text);
     await keyboard.press(key);
   }
-  await expect(setup.cell('S2, instance 1')).toHaveAccessibleDescription(/cannot be read/);
+  await expect(setup.dialog.getByRole('alert')).toContainText('cannot be read');
   await expect(setup.cell('S2, instance 1')).toBeFocused();
   expect((await axe(page).analyze()).violations).toEqual([]);
   for (const key of ['Delete', 'ArrowLeft', 'ArrowDown', 'A', 'Tab', 'Space', 'Enter'])
@@ -82,11 +82,7 @@ test('pasted rows fill the grid, which Escape keeps and a reload of the run brin
 }) => {
   const setup = await openSandbox(page);
   await setup.open();
-  await setup.cell('S1, instance 0').evaluate((field) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData('text/plain', 'put(a, 1), ___, append(a, 2)\na=1\t\t-\n');
-    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
-  });
+  await setup.paste('S1, instance 0', 'put(a, 1), ___, append(a, 2)\na=1\t\t-\n');
   await page.keyboard.press('Escape');
   await setup.open();
   await expect(setup.cell('S2, instance 0')).toHaveValue('a=1');
@@ -94,6 +90,74 @@ test('pasted rows fill the grid, which Escape keeps and a reload of the run brin
   await page.reload();
   await setup.open();
   await expect(setup.cell('S1, instance 2')).toHaveValue('append(a, 2)');
+});
+
+test('an ambiguous paste changes nothing, and its text can be mended', async ({ page }) => {
+  const setup = await openSandbox(page);
+  await setup.open();
+  await setup.cell('S1, instance 3').fill('old');
+  await setup.paste('S1, instance 0', 'N1: red 3\nN2: red 3\nN3: blue 2');
+  await expect(setup.dialog.getByRole('alert')).toContainText('“red 3” could be two slots');
+  await expect(setup.cell('S1, instance 3')).toHaveValue('old');
+  await expect(setup.cell('Pasted text')).toBeFocused();
+  await expect(setup.cell('Pasted text')).toHaveValue(/^N1: red 3/);
+  expect((await axe(page).analyze()).violations).toEqual([]);
+  await setup.cell('Pasted text').fill('N1: red@3\nN2: red@3\nN3: blue@2');
+  await setup.scope.button('Paste this text').click();
+  await expect(setup.news).toContainText('N1 to N3 were read as S1 to S3.');
+  await expect(setup.cell('S1, instance 3')).toHaveValue('');
+  await setup.begin();
+  await expect(page.getByText('uses the ballots 2.S3 and 3.S1 for your 2 and 3')).toBeVisible();
+});
+
+test('one server’s log is completed with one click', async ({ page }) => {
+  const setup = await openSandbox(page);
+  await setup.open();
+  await setup.cell('S1, instance 0').fill('{1->red, 3->(blue, 2.1)}');
+  await expect(setup.cell('S1, instance 2')).toHaveValue('(blue, 2.1)');
+  await setup.dialog.getByRole('checkbox', { name: 'S1, instance 0, decided' }).check();
+  await setup.scope.button('Begin here').click();
+  await expect(setup.dialog.getByRole('alert')).toContainText('Empty rows count as servers');
+  await setup.scope.button('Fill in empty rows').click();
+  await expect(setup.cell('S2, instance 0')).toHaveValue('red');
+  await setup.begin();
+});
+
+test('a screen reader is told of the rows, the instructions, a preset and a bad cell, each once', async ({
+  page,
+}) => {
+  const setup = await openSandbox(page);
+  await setup.open();
+  const first = setup.cell('S1, instance 0');
+  await expect(setup.dialog.getByRole('rowheader').first()).toHaveAccessibleName('S1');
+  await expect(first).toHaveAccessibleDescription(/^Type a=1/);
+  await page.keyboard.type('(');
+  await page.keyboard.press('ArrowDown');
+  await expect(setup.dialog.locator('[aria-live]')).toHaveText(
+    /^S1, instance 0: This cannot be read/,
+  );
+  await page.keyboard.press('ArrowUp');
+  await expect(first).toHaveAccessibleDescription(/^This cannot be read/);
+  await page.keyboard.press('Enter');
+  await expect(setup.dialog.getByRole('alert')).toContainText('This cannot be read');
+  await expect(first).toHaveAccessibleDescription('');
+  await setup.scope.button('A takeover').click();
+  await expect(setup.news).toContainText('Multi-Paxos. S1 has crashed.');
+});
+
+test('at 400% zoom, the whole reason for a refusal scrolls into view', async ({ page }) => {
+  const setup = await openSandbox(page);
+  await setup.open();
+  await page.setViewportSize({ width: 320, height: 256 });
+  for (const [server, value] of [
+    ['S1', 'a'],
+    ['S2', 'b'],
+  ]) {
+    await setup.cell(`${server}, instance 0`).fill(value);
+    await setup.dialog.getByRole('checkbox', { name: `${server}, instance 0, decided` }).check();
+  }
+  await page.keyboard.press('Enter');
+  await expect(setup.dialog.getByRole('alert')).toBeInViewport({ ratio: 0.99 });
 });
 
 test('five servers and eight slots open with every slot as a cell', async ({ page }) => {

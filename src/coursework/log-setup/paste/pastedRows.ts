@@ -17,6 +17,7 @@ import {
   isServerName,
   looksLikeHeading,
   MARKED_NAME,
+  PasteError,
   SERVER_NAME,
 } from './labels.ts';
 import { checkNeighbours, isLoneBallot, splitHeading, splitSpacedLines } from './spacedLines.ts';
@@ -33,6 +34,7 @@ const BEGINS_WITH_SERVER = new RegExp(String.raw`^[\s|,;"]*${SERVER_NAME}`, 'u')
 const BEGINS_WITH_NAME = new RegExp(String.raw`^[\s|,;"]*${MARKED_NAME}`, 'u');
 const NAME_AND_CELL = new RegExp(`^(${MARKED_NAME}|${SERVER_NAME}(?= )) *(.*)$`, 'u');
 const BULLET = new RegExp(String.raw`^ *[-*•](?=\s+(?:${MARKED_NAME}|${SERVER_NAME}))\s+`, 'u');
+const NAME_AND_REMARK = new RegExp(String.raw`${SERVER_NAME} \(\p{L}{2,}\)`, 'u');
 const NAME_AND_EQUALS = new RegExp(`^( *${SERVER_NAME}) = `, 'u');
 
 const isBlank = (line: string): boolean => /^ *$/.test(line);
@@ -144,6 +146,11 @@ export function splitPastedRows(text: string): PastedRows {
     .filter(Boolean)
     .join(' ');
   const lines = all.slice(start);
+  const [remark] = NAME_AND_REMARK.exec(lines.join('\n')) ?? [];
+  if (remark)
+    throw new PasteError(
+      `In “${remark}”, the word in brackets could be a remark or a value. Delete the word or its brackets.`,
+    );
   const isSpaced = !lines.some((line) => findSeparator(line));
   const rows = isSpaced ? splitSpacedLines(lines) : splitSeparatedLines(lines.map(stripBars));
   return { title: title || null, rows, isSpaced };

@@ -2,7 +2,6 @@
 
 import { max, range } from 'd3-array';
 import type { Row } from '../../tables/layout.ts';
-import { isPhrase } from '../spelling.ts';
 import {
   dropColon,
   getKind,
@@ -74,16 +73,9 @@ function checkUnnamedRows(rows: readonly Row[]): void {
   const [first = [], ...others] = rows;
   const values = listValues(others);
   const isApart = !listValues([first]).some((value) => values.includes(value));
-  const isOneText = trimRow(first).length === 1 && isPhrase(first[0] ?? '');
+  const isWords = /^\p{L}[\p{L}\d]*(?: \p{L}[\p{L}\d]*)+$/u.test(trimRow(first).join(' '));
   // Without its first row, a table of four or six rows has a usual number of servers.
-  if (
-    isFilled(first) &&
-    isApart &&
-    rows.length > 2 &&
-    (rows.length % 2 === 0 ||
-      isOneText ||
-      (isCounting(trimRow(first)) && trimRow(first).length > 2))
-  )
+  if (isFilled(first) && isApart && rows.length > 2 && (rows.length % 2 === 0 || isWords))
     throw new PasteError(
       `The first row, ${quote(first)}, could be a heading or a server’s log. Delete it if it is a heading. Otherwise, begin the rows with S1:, S2: and so on.`,
     );
@@ -111,6 +103,10 @@ function readServerRows(
   if (nameless)
     throw new PasteError(
       `The row ${quote(nameless)} is neither a heading of slot numbers nor the row of a named server. Delete it, or give it a name like the others.`,
+    );
+  if (readSlotNumbers(firsts) && !firsts.map(dropColon).some(isNumber))
+    throw new PasteError(
+      'Each row is a slot, so a heading must name the servers, as in slot, S1, S2, S3.',
     );
   return { names: firsts.map(dropColon), slots, rows: dropFirsts(filled), isTurned: false };
 }
@@ -157,7 +153,11 @@ export function readPastedTable(pasted: readonly Row[]): PastedTable {
     isCorner(corner) ||
     (isAboveNames && !isName(corner) && !readSlotNumbers([corner]));
   const labels = hasCorner ? afterCorner : trimRow(top);
-  if (filled.length === 0) return readServerRows(all, null, false);
+  if (filled.length === 0) {
+    if (looksLikeHeading(top) && (isCorner(corner) || isServerName(corner)))
+      throw new PasteError(`${quote(top)} is a heading with no rows under it.`);
+    return readServerRows(all, null, false);
+  }
 
   const slots = readSlotNumbers(labels);
   const areSlotsBelow = readSlotNumbers(firsts) !== null;

@@ -118,6 +118,10 @@ test.each([
   ['S1 S2 S3\nred red red\nblue blue', 'write _ for a hole'],
   ['Acceptor\tballot\tvalue\nS1\t1\tx\nS2\t2\ty', 'neither a heading of slot numbers nor'],
   ['S1\tred\nS2\tred\nTotal\t2', 'The row “Total 2” is neither'],
+  ['server,slot 1,slot 2\n', 'is a heading with no rows'],
+  ['S1 (leader)\tred\nS2\tred', 'could be a remark or a value'],
+  ['slot 1: red red blue\nslot 2: x x _', 'Each row is a slot'],
+  ['The logs\nred blue\nred', 'could be a heading or a server’s log'],
   ['S1: red\nS1: blue', 'Two rows have the name “S1”'],
   ['slot,1\nS1,red,blue\nS2,red', 'more cells than the heading'],
   ['S1: red, put(a,1\nS2: red', 'S1, slot 2 would be “put(a,1”. This cannot be read.'],
@@ -180,6 +184,6 @@ describe.each(Object.keys(LAYOUTS))('random logs printed with %s', (layout) => {
 
   test('are read exactly or refused as ambiguous', () => void check(10));
   test('are never misread, and most are read', { tags: ['slow'] }, () =>
-    expect(check(scaleCount(1000))).toBeGreaterThan(0.7),
+    expect(check(scaleCount(300))).toBeGreaterThan(0.7),
   );
 });

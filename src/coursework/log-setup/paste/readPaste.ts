@@ -5,6 +5,7 @@
 
 import { max, min, range, sort } from 'd3-array';
 import { LOG_GRID } from '#engine/scenario/format/limits';
+import { shortenText } from '#lib/shortenText';
 import type { ProtocolName } from '#protocols/api/settings';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatList } from '#protocols/shared/ruleText';
@@ -21,6 +22,7 @@ import {
   parseCell,
   readCellText,
 } from '../spelling.ts';
+import { describePaste } from './describePaste.ts';
 import { getKind, isCounting, isNumber, PasteError, trimRow } from './labels.ts';
 import { splitPastedRows } from './pastedRows.ts';
 import { type PastedTable, readPastedTable } from './pastedTable.ts';
@@ -138,11 +140,9 @@ function checkPhrases(rows: readonly Row[]): void {
       throw refusePhrase(text);
 }
 
-/** Lists names briefly, as "N1 to N3" if they stand for consecutive servers. */
-function listNames(names: Row, servers: readonly Address[]): string {
-  const isRange = servers.length > 2 && servers.every((one, i) => one === (servers[0] ?? 0) + i);
-  return isRange ? `${names[0]} to ${names.at(-1)}` : formatList(names);
-}
+/** Shortens the pieces of the pasted text that a message quotes. */
+const shortenQuotes = (message: string): string =>
+  message.replace(/(?<=“)[^“”]+/g, (quoted) => shortenText(quoted, LOG_GRID.textLength));
 
 function readLog(pasted: string, target: PasteTarget): PastedLog {
   const { first, slotName } = getProtocol(target.protocol);
@@ -204,41 +204,15 @@ function readLog(pasted: string, target: PasteTarget): PastedLog {
       );
   }
 
-  const ours = listNames(servers.map(formatAddress), servers);
-  const theirs = names ? listNames(names, servers) : null;
-  const readings = [
-    title && [`“${title}”`, 'was', 'a title'],
-    hasHeading && ['the first row', 'was', 'a heading'],
-    isTurned && ['each column', 'was', 'a server'],
-    theirs !== ours && [
-      theirs ?? (rows.length > 1 ? 'the rows' : 'the row'),
-      rows.length > 1 ? 'were' : 'was',
-      ours,
-    ],
-    base !== first && [`the number ${base}`, 'was', `${slotName} ${first}`],
-    isSpaced &&
-      !slots &&
-      rows.some((row) => trimRow(row).length > 1) && ['spaces', 'were', `separating ${slotName}s`],
-  ].filter((reading) => Array.isArray(reading));
-  const clauses = readings.map(
-    ([what, verb, meaning], i) => `${what} ${i === 0 ? `${verb} read ` : ''}as ${meaning}`,
-  );
-  const assumed = clauses
-    .map((clause, i) => (i > 0 && i === clauses.length - 1 ? `and ${clause}` : clause))
-    .join(', ');
-  const sentences = [
-    isWhole ? 'The table replaced the grid.' : `The paste changed ${ours}.`,
-    assumed &&
-      `${assumed.replace(/^(?:the|each|spaces) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`,
-    countsFromZero && owner > 0 && 'The ballots’ owners were renumbered too.',
-    (size !== target.size || (isWhole && size > rows.length)) && `There are ${size} servers.`,
-  ];
-  return {
-    cells: cells.filter(({ server, column }) => server <= size && column < LOG_GRID.slots),
-    isWhole,
-    size,
-    note: sentences.filter(Boolean).join(' '),
-  };
+  const note = describePaste({
+    ...{ isWhole, title, hasHeading, isTurned, names, servers, slotName },
+    firstSlot: { pasted: base, own: first },
+    isSplitAtSpaces: isSpaced && !slots && rows.some((row) => trimRow(row).length > 1),
+    hasShiftedOwners: countsFromZero && owner > 0,
+    newSize: size !== target.size || (isWhole && size > rows.length) ? size : null,
+  });
+  const inGrid = cells.filter(({ server, column }) => server <= size && column < LOG_GRID.slots);
+  return { cells: inGrid, isWhole, size, note: shortenQuotes(note) };
 }
 
 /** Returns the cells that a pasted text fills, or sentences that say why it is refused. */
@@ -248,7 +222,7 @@ export function readPaste(text: string, target: PasteTarget): PastedLog | string
   try {
     return readLog(text, target);
   } catch (error) {
-    if (error instanceof PasteError) return error.message;
+    if (error instanceof PasteError) return shortenQuotes(error.message);
     throw error;
   }
 }

@@ -58,7 +58,8 @@ test('no caption names a leader that led only before the run', () => {
   run.session.playback.seek(0);
   const [{ caption: election }] = run.goByPhase(1);
   expect(captions[0]).not.toMatch(/S\d/);
-  for (const caption of captions.slice(1)) expect(new Set(caption.match(/S\d/g)).size, caption).toBeLessThan(2);
+  for (const caption of captions.slice(1))
+    expect(new Set(caption.match(/S\d/g)).size, caption).toBeLessThan(2);
   expect(new Set(election.match(/S\d/g))).toEqual(new Set([`S${candidate}`]));
 });
 
