@@ -134,7 +134,7 @@ test('a screen reader is told of the rows, the instructions, a preset and a bad 
   await page.keyboard.type('(');
   await page.keyboard.press('ArrowDown');
   await expect(setup.dialog.locator('[aria-live]')).toHaveText(
-    /^S1, instance 0: This cannot be read/,
+    /^S1, instance 0: This cannot be read.* S2, instance 0\.$/,
   );
   await page.keyboard.press('ArrowUp');
   await expect(first).toHaveAccessibleDescription(/^This cannot be read/);

@@ -65,7 +65,7 @@ export function LogGrid(props: LogGridProps): ReactElement {
   // A cell's problem is its description, but not while the user is typing there or the alert is
   // saying it. A screen reader would otherwise speak it at each key, or twice.
   const [quietCell, setQuietCell] = useState<string | null>(null);
-  const [leftProblem, setLeftProblem] = useState('');
+  const [spoken, setSpoken] = useState('');
   const { first, slotName } = getProtocol(draft.protocol);
   const text = usePhraseFormatter();
   const decided = text(phrase`decided`);
@@ -76,7 +76,7 @@ export function LogGrid(props: LogGridProps): ReactElement {
     if (!refusal) return;
     focusCell(table.current, refusal);
     setQuietCell(getFieldName(refusal));
-    setLeftProblem('');
+    setSpoken('');
     reason.current?.scrollIntoView({ block: 'nearest' });
   }, [refusal, table]);
 
@@ -89,7 +89,12 @@ export function LogGrid(props: LogGridProps): ReactElement {
     const hasModifier = event.shiftKey || event.altKey || event.ctrlKey || event.metaKey;
     if ((!down && !right) || movesCaret || hasModifier || event.nativeEvent.isComposing) return;
     event.preventDefault();
-    focusCell(table.current, { server: server + down, column: column + right });
+    const next = { server: server + down, column: column + right };
+    const look = looks[next.column]?.[next.server - 1];
+    if (!look) return;
+    focusCell(table.current, next);
+    // Orca takes an arrow key for a move of the caret, and so reads only the new field's text.
+    setSpoken((left) => `${left} ${nameCell(next)}. ${look.problem ?? ''}`.trim());
   }
 
   function paste(event: ClipboardEvent, place: CellPlace): void {
@@ -108,7 +113,7 @@ export function LogGrid(props: LogGridProps): ReactElement {
   /** Has a screen reader say why the cell cannot be read, if the user has just typed into it. */
   function leave(place: CellPlace, problem?: string): void {
     const isNews = problem && !refusal && quietCell === getFieldName(place);
-    setLeftProblem(isNews ? `${nameCell(place)}: ${problem}` : '');
+    setSpoken(isNews ? `${nameCell(place)}: ${problem}` : '');
     setQuietCell(null);
     setHasLeftCell(true);
   }
@@ -198,7 +203,9 @@ export function LogGrid(props: LogGridProps): ReactElement {
       <table ref={table} aria-label="Log">
         <thead>
           <tr>
-            <th scope="col">server</th>
+            <th scope="col">
+              <span className="visually-hidden">server</span>
+            </th>
             <th scope="col">crashed</th>
             {range(first, first + LOG_GRID.slots).map((slot) => (
               <th key={slot} scope="col">
@@ -232,7 +239,7 @@ export function LogGrid(props: LogGridProps): ReactElement {
         </tbody>
       </table>
       <span className="visually-hidden" aria-live="polite">
-        {leftProblem}
+        {spoken}
       </span>
     </div>
   );

@@ -43,7 +43,7 @@ export function LogSetupForm(): ReactElement {
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const [isBuilding, setIsBuilding] = useState(false);
   // The count makes a screen reader speak a repeated message again.
-  const [news, setNews] = useState({ text: '', count: 0 });
+  const [news, setNews] = useState({ text: '', count: 0, isShown: true });
   const table = useRef<HTMLTableElement>(null);
   const hintId = useId();
   const typed = toTypedLog(draft);
@@ -71,8 +71,9 @@ export function LogSetupForm(): ReactElement {
     setNews((old) => ({ ...old, text: '' }));
   }
 
-  function tell(text: string): void {
-    setNews(({ count }) => ({ text, count: count + 1 }));
+  /** @param isShown false for a change that is plain to see, of which only a screen reader is told */
+  function tell(text: string, isShown = true): void {
+    setNews(({ count }) => ({ text, count: count + 1, isShown }));
   }
 
   function paste(text: string, { server, column }: CellPlace): void {
@@ -92,12 +93,12 @@ export function LogSetupForm(): ReactElement {
   function choosePreset({ summary, log }: Preset): void {
     change(toDraft(LEADER_PROTOCOL, log));
     const crashes = log.crashed.map((server) => ` ${formatAddress(server)} has crashed.`).join('');
-    tell(`The grid now shows a log of Multi-Paxos.${crashes} ${summary}.`);
+    tell(`The grid now shows a log of Multi-Paxos.${crashes} ${summary}.`, false);
   }
 
   function clear(): void {
     change(toDraft(draft.protocol, undefined, draft.size));
-    tell('The grid is empty.');
+    tell('The grid is empty.', false);
   }
 
   function begin(event: FormEvent): void {
@@ -163,7 +164,9 @@ export function LogSetupForm(): ReactElement {
         </p>
         <LogGrid {...{ draft, refusal, hintId, table }} onChange={change} onPaste={paste} />
         <p className="log-setup-news" role="status">
-          <span key={news.count}>{news.text}</span>
+          <span key={news.count} className={news.isShown ? undefined : 'visually-hidden'}>
+            {news.text}
+          </span>
         </p>
         {refusedPaste && (
           <RefusedPasteEditor
