@@ -1,14 +1,17 @@
 /* Creates and opens a run that starts from a log that the user typed into *Set up a log*. */
 
+import { range } from 'd3-array';
 import { isJsonEqual } from '#lib/json';
 import type { ProtocolName } from '#protocols/api/settings';
 import { getProtocol } from '#protocols/registry/protocols';
-import { maxBallot } from '#protocols/shared/ballot';
+import { type Ballot, isSameBallot, maxBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
 import type { ClusterSettings, Scenario } from '../../scenario/format/index.ts';
+import { LOG_GRID } from '../../scenario/format/limits.ts';
 import type { TypedLog } from '../../scenario/format/types.ts';
-import { createRun } from '../../scenario/run.ts';
+import { createRun, type Snapshot } from '../../scenario/run.ts';
 import { isOwnRun, isUnscripted } from '../../scenario/runKinds.ts';
+import { getLogCell } from '../../snapshot/logCells.ts';
 import { getLeaders } from '../../snapshot/requestOutlook.ts';
 import type { Session } from '../session.ts';
 import { SANDBOX_SPEED } from '../state/speed.ts';
@@ -47,13 +50,25 @@ export function createLogScenario(
 }
 
 function describeLeadership(scenario: Scenario, { successor }: TypedLog): string {
-  const { world, facts } = createRun(scenario).initial;
-  const [leader] = getLeaders(world);
+  const { initial } = createRun(scenario);
+  const [leader] = getLeaders(initial.world);
   if (leader) return `${formatAddress(leader)} leads.`;
   if (!successor) return 'No server leads.';
-  const last = facts.followed.reduce(maxBallot, null)?.server;
+  const ballot = initial.facts.followed.reduce(maxBallot, null);
+  const last = isShown(initial, ballot) ? ballot?.server : undefined;
   const next = `${formatAddress(successor)} is about to start an election.`;
   return last && last !== successor ? `${formatAddress(last)} led last, and ${next}` : next;
+}
+
+/** Whether a cell of the log shows this ballot. Any other ballot belongs to the hidden history. */
+function isShown(snapshot: Snapshot, ballot: Ballot | null): boolean {
+  const { first } = getProtocol(snapshot.protocol);
+  return snapshot.world.nodes.some(({ address }) =>
+    range(first, first + LOG_GRID.slots).some((slot) => {
+      const cell = getLogCell(snapshot, address, slot);
+      return cell.state === 'accepted' && isSameBallot(cell.ballot ?? null, ballot);
+    }),
+  );
 }
 
 /**
