@@ -11,6 +11,7 @@ export const LOG_ACCEPTOR_SUMMARY: RoleSummary = {
     'reject the P1A': 'rejects',
     'reject the P2A': 'rejects',
   },
+  meanings: { 'no promise': 'has promised nothing yet', promised: 'has promised a ballot' },
   reasons: {
     adopt: 'the highest ballot yet',
     accept: 'it promised this ballot',

@@ -86,7 +86,13 @@ type TransitionsByEvent<E extends EventObject, G, A, State extends string> = {
 interface MachineConfig<State extends string, On> {
   readonly id: string;
   readonly initial: NoInfer<State>;
-  readonly states: { readonly [_ in State]: { readonly on?: NoInfer<On> } };
+  readonly states: {
+    readonly [_ in State]: {
+      /** The `label` is shown in place of the state's id. */
+      readonly meta?: { readonly label: string };
+      readonly on?: NoInfer<On>;
+    };
+  };
 }
 
 interface RoleSetup<C, M, E extends EventObject, G, A> {
@@ -145,7 +151,8 @@ function withXStateArguments<Result>(
 type AnyConfig = MachineConfig<string, Readonly<Record<string, OneOrMore<Transition> | undefined>>>;
 
 function selectTransitions(config: AnyConfig, settings: MachineSettings): AnyConfig {
-  const states = mapValues(config.states, ({ on = {} }) => ({
+  const states = mapValues(config.states, ({ on = {}, ...state }) => ({
+    ...state,
     on: mapValues(on, (transitions = []) =>
       [transitions].flat().filter(({ meta = {} }) => existsWith(meta, settings)),
     ),

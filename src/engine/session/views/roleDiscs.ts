@@ -10,6 +10,7 @@ import type { Snapshot } from '../../scenario/run.ts';
 import { hasOnlyLearned } from './actingRoles.ts';
 import type { ServerSlot } from './inspector.ts';
 import type { RoleView } from './roleViews.ts';
+import { getStateLabel } from './statecharts.ts';
 
 /** A badge in a state machine diagram, which shows the state that one server's machine is in. */
 export interface RoleDisc {
@@ -40,14 +41,17 @@ export function getRoleDiscs(
   subject: ServerSlot,
 ): readonly RoleDisc[] {
   const { getRoleStatus, durableRoles } = getRoleStatecharts(snapshot.protocol);
-  const { role } = view.machine.chart;
+  const { chart } = view.machine;
+  const { role } = chart;
   const { seq } = subject;
   return snapshot.world.nodes.flatMap(({ address: server, state: memory }): RoleDisc | [] => {
     const data = getServerDataAt(snapshot.world, server);
     const source = memory ?? (durableRoles.includes(role) ? data : null);
     if (!source) return [];
     const isViewed = memory !== null && server === subject.server;
-    const { state } = isViewed ? view : getRoleStatus(role, source, seq, []);
+    const state = isViewed
+      ? view.state
+      : getStateLabel(chart, getRoleStatus(role, source, seq, []).state);
     if (state === null) return [];
 
     const held = getSlotState(data, seq);

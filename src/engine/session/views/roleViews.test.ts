@@ -43,7 +43,8 @@ function play(
   ) {
     const transitions = getTransitionData.call(this, snapshot, event);
     for (const { source, target, guard } of transitions) {
-      const text = format(source.key, event.type, guard, (target?.[0] ?? source).key);
+      const [from, to] = [source, target?.[0] ?? source].map(({ key, meta }) => meta?.label ?? key);
+      const text = format(from, event.type, guard, to);
       selected.at(-1)?.push({ machineId: this.id, text, slot: snapshot.context.slot });
     }
     return transitions;

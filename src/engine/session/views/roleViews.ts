@@ -11,6 +11,7 @@ import {
   findChartTransition,
   getReachableTransitions,
   getStatecharts,
+  getStateLabel,
   type Statechart,
   type StatechartTransition,
 } from './statecharts.ts';
@@ -85,7 +86,7 @@ export function getRoleViews({ server, seq }: ServerSlot, cursor: RoleCursor): r
     }
     return {
       machine,
-      state: status.state,
+      state: getStateLabel(chart, status.state),
       note: status.note ?? null,
       taken,
       ballots,

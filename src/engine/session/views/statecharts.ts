@@ -1,4 +1,4 @@
-import type { AnyStateMachine } from 'xstate';
+import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import { getRoleStatecharts } from '#protocols/registry/statecharts';
 import {
   existsWith,
@@ -21,7 +21,7 @@ export interface StatechartTransition {
 
 /**
  * A role's state machine as nodes and edges. Derived from the machine itself, so the diagram always
- * matches the code.
+ * matches the code. States go by their labels.
  */
 export interface Statechart {
   readonly protocol: Snapshot['protocol'];
@@ -85,6 +85,21 @@ function hides(
   );
 }
 
+/**
+ * Returns the name under which a state is shown. A state's id feeds the digests in links, so an
+ * unclear one is given a `label` in its `meta` instead of being renamed.
+ */
+const getLabel = ({ key, meta }: AnyStateNode): string => meta?.label ?? key;
+
+/** Returns the label of the state with this id, or null if the role is in no state. */
+export function getStateLabel(
+  { protocol, role }: Pick<Statechart, 'protocol' | 'role'>,
+  id: string | null,
+): string | null {
+  const node = id !== null && getRoleStatecharts(protocol).machines[role]?.states[id];
+  return node ? getLabel(node) : null;
+}
+
 function chartOf(
   protocol: Statechart['protocol'],
   role: string,
@@ -95,8 +110,8 @@ function chartOf(
     protocol,
     role,
     machineId: machine.id,
-    initial: String(machine.config.initial),
-    states: nodes.map(({ key }) => key),
+    initial: getLabel(machine.states[String(machine.config.initial)] as AnyStateNode),
+    states: nodes.map(getLabel),
     transitions: nodes.flatMap((node) =>
       [...node.transitions.values()]
         .flat()
@@ -108,10 +123,10 @@ function chartOf(
 type MachineTransition = ObservedTransition['transition'];
 
 function describeTransition(transition: MachineTransition): Omit<StatechartTransition, 'id'> {
-  const from = transition.source.key;
+  const { source, target } = transition;
   return {
-    from,
-    to: transition.target?.[0]?.key ?? from,
+    from: getLabel(source),
+    to: getLabel(target?.[0] ?? source),
     event: String(transition.eventType),
     meta: transition.meta ?? {},
     guard: nameOfPart(transition.guard),

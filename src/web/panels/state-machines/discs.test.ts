@@ -20,6 +20,7 @@ import { layoutStrip } from './layoutStrip.ts';
 import { fillStripPlaces, occupyRole } from './stripPlaces.ts';
 
 const INITIAL = { proposer: 'idle', acceptor: 'untouched', learner: 'unaware' };
+const ACCEPTOR_LABELS = { free: 'no promise', bound: 'promised' };
 const DISC = { width: 1.66, height: 1.66 };
 
 /** Reads a machine's state straight from the server's memory or disk. */
@@ -29,6 +30,7 @@ function readState(protocol, { state, disk }, role, slot) {
   if (role === 'scout') return server.scouts?.[0]?.value;
   if (role === 'commander')
     return server.commanders?.find(({ context }) => context.slot === slot)?.value;
+  if (protocol !== 'basic' && role === 'acceptor') return ACCEPTOR_LABELS[server[role]?.value];
   if (protocol !== 'basic') return server[role]?.value;
   const instance = getAt(server.instances, slot);
   if (instance) return instance[role]?.value;

@@ -132,7 +132,7 @@ describe.each(CHARTS)('the chart of $protocol, $role', (chart) => {
 
   test('names the file that has its states, and words only what the machine has', () => {
     const { source, words, loops = {} } = getChartPlan(chart.protocol, chart.role);
-    expect(readFileSync(source, 'utf8')).toContain(`initial: '${chart.initial}'`);
+    expect(readFileSync(source, 'utf8')).toMatch(RegExp(`(initial|label): '${chart.initial}'`));
     const names = chart.transitions.flatMap(({ guard, actions, event }) => [
       guard,
       ...actions,
