@@ -115,16 +115,20 @@ interface MenuItemProps {
   readonly label: string;
   /** The keyboard shortcut to show beside the item. */
   readonly shortcut?: string | undefined;
+  /** An icon to show after the label. Its meaning belongs in `aria-description`. */
+  readonly icon?: ReactNode;
+  readonly 'aria-description'?: string | undefined;
   /** Whether the item is checked. Passing either value makes the item a checkbox. */
   readonly checked?: boolean;
   readonly disabled?: boolean;
   onSelect(event: Event): void;
 }
 
-export function MenuItem({ label, shortcut, checked, ...item }: MenuItemProps): ReactElement {
+export function MenuItem({ label, shortcut, icon, checked, ...item }: MenuItemProps): ReactElement {
   const content = (
     <>
       <span>{label}</span>
+      {icon}
       {checked ? (
         <SquareCheck size={16} aria-hidden="true" />
       ) : checked === false ? (
