@@ -90,3 +90,24 @@ for (const [width, height] of [
     });
     await expect(items).toHaveText([/^Crash the leader/, /^Race two proposers/]);
   });
+
+test('the leader has a crown on its lane, its button and its menu item', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=sandbox&protocol=multi');
+  const crowned = page.locator('.server-buttons button:has(.server-crown)');
+  const lane = page.locator('.timeline-server:has(.timeline-crown)');
+  await expect(crowned).toHaveText('S2');
+  await expect(crowned).toHaveAccessibleDescription('leader');
+  await expect(lane).toHaveText('S2');
+  await crowned.click();
+  await expect(crowned).toHaveText(/S[13]/);
+  const successor = await crowned.textContent();
+  await expect(lane).toHaveText(successor);
+
+  await scope.button('Present').click();
+  await page.setViewportSize({ width: 780, height: 540 });
+  await scope.button('Crash').click();
+  await expect(page.locator('[role="menuitem"]:has(.server-crown)')).toHaveText(
+    `Crash server ${successor}`,
+  );
+});
