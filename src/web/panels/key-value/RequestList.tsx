@@ -1,3 +1,4 @@
+import { greatest } from 'd3-array';
 import { type ReactElement, useMemo } from 'react';
 import { getRequestedAt } from '#engine/narration/facts/openRound';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
@@ -41,8 +42,8 @@ export function RequestList({ isBrief = false }: RequestListProps): ReactElement
     return actedAt > getRequestedAt(trace, eventIndex);
   });
   const showsAnswer = isKeptBusy && queued === 0 && !isRetrying && !isDisturbed;
-  const briefCalls = listed.filter(({ returnedAt }) => !showsAnswer || returnedAt !== null);
-  const calls = isBrief ? briefCalls.slice(0, 1) : listed;
+  const waiting = showsAnswer ? undefined : listed.find(({ returnedAt }) => returnedAt === null);
+  const calls = isBrief ? [waiting ?? findLatestAnswer(snapshot) ?? []].flat() : listed;
   const countsQueue = isBrief && queued > 0;
   const highlighted = useHighlightedCall();
 
@@ -108,6 +109,15 @@ function getListedCalls({ world, facts: { calls } }: Snapshot): readonly ClerkCa
     state?.context.operation ? (calls.findLast(({ clerk }) => clerk === address) ?? []) : [],
   );
   return [...new Set([...outstanding, ...recent])];
+}
+
+/** Returns the request that was answered last. After a fault, it may have been sent long ago. */
+function findLatestAnswer({ world, facts: { calls } }: Snapshot): ClerkCall | undefined {
+  const answered = world.clerks.flatMap(
+    ({ address }) =>
+      calls.findLast(({ clerk, returnedAt }) => clerk === address && returnedAt !== null) ?? [],
+  );
+  return greatest(answered, ({ returnedAt }) => returnedAt ?? 0);
 }
 
 /**
