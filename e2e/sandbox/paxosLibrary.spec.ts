@@ -1,6 +1,7 @@
 import { says } from '../../src/testing/captions.testkit.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
+import { listen } from '../support/speech.ts';
 import { expect, test } from '../support/test.ts';
 
 const LIBRARY = 'Paxos library alone';
@@ -101,6 +102,77 @@ test('a call that cannot be made says why, and keeps what was typed', async ({ p
   await expect(bar.getByRole('alert')).toHaveText('S1 is not running.');
   await expect(seq).toHaveValue('4');
   await expect(scope.position).toHaveValue('1');
+  await clickAll(['Restart server S1']);
+  await expect(bar.getByRole('alert')).toBeHidden();
+});
+
+/** Returns the texts of the controls and numbers in `selector` that are cut short or covered. */
+const listObscured = (page, selector) =>
+  page.locator(selector).evaluateAll((all) =>
+    all
+      .filter((one) => {
+        const { left, right, top, bottom } = one.getBoundingClientRect();
+        const isCovered = [left + 3, right - 3].some(
+          (x) => !one.contains(document.elementFromPoint(x, (top + bottom) / 2)),
+        );
+        return isCovered || one.scrollWidth > one.clientWidth + 1;
+      })
+      .map((one) => one.textContent),
+  );
+
+const CONTROLS = '.call-bar button, .call-bounds > span, .keep-sending';
+
+test('long numbers and a refusal leave every control of the sidebar readable', async ({ page }) => {
+  const { bar, call, clickAll } = await openLibrary(page);
+  await clickAll([1000, 'Start']);
+  await expect(call('Status')).toHaveText('Status 1000');
+  expect(await listObscured(page, `${CONTROLS}, [data-call] > span`)).toEqual([]);
+  await clickAll([1_000_000_001, 'Start']);
+  await expect(bar.getByRole('alert')).toContainText('1,000,000,000');
+  expect(await listObscured(page, `${CONTROLS}, .server-buttons button`)).toEqual([]);
+});
+
+test('with five servers, the form runs into no other control', async ({ page }) => {
+  const { scope, bar, clickAll } = await openLibrary(page);
+  await scope.select('Servers', '5');
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await clickAll(['Start', 'Details']);
+  await expect.poll(() => listObscured(page, CONTROLS)).toEqual([]);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await scope.button('Present').click();
+  await expect(scope.button('Exit')).toBeAttached();
+  const max = await bar.getByText('Max 0').boundingBox();
+  expect(max.x + max.width).toBeLessThan((await scope.button('Back').boundingBox()).x);
+});
+
+test('Status is announced each time', async ({ page }) => {
+  const speech = await listen(page);
+  const { clickAll } = await openLibrary(page);
+  await clickAll(['Start']);
+  for (let press = 0; press < 2; press++) {
+    await speech.forget();
+    await clickAll(['Status']);
+    await expect.poll(speech.text).toMatch(says.statusReturns({ fate: 'Decided' }));
+  }
+});
+
+test('at 400% zoom, an answer comes into view, and the form keeps its margin', async ({ page }) => {
+  const { scope, bar, caption, call, clickAll } = await openLibrary(page);
+  await page.setViewportSize({ width: 320, height: 256 });
+  await clickAll(['Start']);
+  for (const button of [call('Status'), call('Done')]) {
+    await button.scrollIntoViewIfNeeded();
+    await expect(caption).not.toBeInViewport();
+    await button.click();
+    await expect(caption).toBeInViewport();
+  }
+  for (const part of [call('Done'), bar.getByText('Max 0')]) {
+    const { x, width } = await part.boundingBox();
+    expect(x + width).toBeLessThanOrEqual(320 - 4);
+  }
+  await scope.button('Previous').click();
+  await scope.button('Play').click();
+  await expect(caption).toBeInViewport();
 });
 
 test('the calls work by keyboard', async ({ page }) => {

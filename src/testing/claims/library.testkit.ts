@@ -191,7 +191,7 @@ export const LIBRARY_CLAIMS = [
     ofRun((library, server, seq, min) => library.min(server) === min && seq < min),
   ],
   [
-    /^S(\d)\.Status\((\d+)\) returns Decided with the value (\w+): S\1 has learned that \3 is chosen$/,
+    /^S(\d)\.Status\((\d+)\) returns Decided with the (?:value )?(\w+|no-op): S\1 has learned that (?:the )?\3 is chosen$/,
     ofRun(
       (library, server, seq, value) =>
         library.status(server, seq) === 'Decided' &&

@@ -3,6 +3,7 @@ import { getServerState } from '#protocols/api/world';
 import { getSlotStatus } from '#protocols/registry/serverQueries';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
 import { nameValue, nameValues } from '#protocols/shared/ruleText';
+import { NO_OP } from '#protocols/shared/value';
 import { type Address, formatAddress } from '#simulator/address';
 import type { Snapshot } from '../../scenario/run.ts';
 import { getLogProgress } from '../../snapshot/logMarkers.ts';
@@ -39,8 +40,9 @@ export function describeStatus(call: StatusCall, snapshot: Snapshot): Statement 
   const { chosen } = getSlotFacts(snapshot.facts, seq);
   const isChosen = chosen.some((one) => one.value === status.value);
   const reason = isChosen ? phrase`: ${name} has learned that ${value} is chosen` : '';
+  const result = status.value === NO_OP ? value : phrase`the value ${value}`;
   // Decided is the name of a constant in the lab's code, so no vocabulary may translate it.
-  return cite(phrase`${returns} ${'Decided'} with the value ${value}${reason}.`, onCell);
+  return cite(phrase`${returns} ${'Decided'} with ${result}${reason}.`, onCell);
 }
 
 function explainPending({ server, seq }: StatusCall, { facts }: Snapshot): PhraseOrString {

@@ -1,10 +1,13 @@
+import { useEffect } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import type { Snapshot } from '#engine/scenario/run';
 import type { Address } from '#simulator/address';
 import { createKeptState } from '../../hooks/createKeptState.ts';
 import { usePageSession, useSession } from '../../hooks/useSession.ts';
 import {
   type CallArguments,
   type CallName,
+  findCallError,
   getCallArguments,
   NOTHING_TYPED,
   pickCaller,
@@ -13,34 +16,52 @@ import {
 } from '../../services/commands/libraryForm.ts';
 
 interface CallForm extends CallArguments {
-  /** The error message that says why the latest call was refused, or null if it succeeded. */
+  /** The error message that says why the latest call was refused, for as long as it is true. */
   readonly error: string | null;
   pick(server: Address): void;
   change(fields: Partial<TypedFields>): void;
   call(name: CallName): void;
 }
 
-const useFields = createKeptState<TypedFields & { readonly error: string | null }>({
+/** A call that was refused, with the reason and the moment. */
+interface Refusal {
+  readonly name: CallName;
+  readonly reason: string;
+  readonly snapshot: Snapshot;
+}
+
+const useFields = createKeptState<TypedFields & { readonly refusal: Refusal | null }>({
   ...NOTHING_TYPED,
-  error: null,
+  refusal: null,
 });
 
 /** The state and the actions of the form that calls the Paxos library. */
 export function useCallForm(): CallForm {
   const session = usePageSession();
-  const [{ error, ...typed }, setFields] = useFields(useSession(({ scenario }) => scenario));
+  const [{ refusal, ...typed }, setFields] = useFields(useSession(({ scenario }) => scenario));
   const shown = useSession(useShallow((state) => getCallArguments(state, typed)));
+  const isOutdated = useSession(
+    (state) =>
+      refusal !== null &&
+      refusal.snapshot !== state.snapshot &&
+      refusal.reason !== findCallError(state, refusal.name, typed),
+  );
+  useEffect(() => {
+    if (isOutdated) setFields({ refusal: null });
+  }, [isOutdated, setFields]);
   return {
     ...shown,
-    error,
+    error: refusal?.reason ?? null,
     pick(server) {
       pickCaller(session, server);
-      setFields({ error: null });
+      setFields({ refusal: null });
     },
-    change: (fields) => setFields({ ...fields, error: null }),
+    change: (fields) => setFields({ ...fields, refusal: null }),
     call(name) {
-      const refusal = submitCall(session, name, typed);
-      setFields({ error: refusal, ...(name === 'Start' && refusal === null && NOTHING_TYPED) });
+      const reason = submitCall(session, name, typed);
+      const { snapshot } = session.store.getState();
+      if (reason === null) setFields({ refusal: null, ...(name === 'Start' && NOTHING_TYPED) });
+      else setFields({ refusal: { name, reason, snapshot } });
     },
   };
 }

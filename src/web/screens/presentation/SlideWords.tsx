@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react';
+import { useCaptionAsAnswer } from '../../hooks/useCaptionAsAnswer.ts';
 import { useDeckSlide } from '../../hooks/useDeckSlide.ts';
 import { usePageScrolls } from '../../hooks/usePageScrolls.ts';
 import { useSession } from '../../hooks/useSession.ts';
@@ -19,6 +20,7 @@ interface SlideWordsProps {
  */
 export function SlideWords({ isCaption, children }: SlideWordsProps): ReactNode {
   const words = useRef<HTMLElement>(null);
+  useCaptionAsAnswer(words);
   const pageScrolls = usePageScrolls();
   const { textSlide } = useDeckSlide();
   const caption = useSession(({ lesson }) => lesson.question?.question ?? lesson.text);

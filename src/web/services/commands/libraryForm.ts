@@ -8,8 +8,16 @@ import type { Session } from '#engine/session/session';
 import { getCaller } from '#engine/session/state/requestOptions';
 import type { SessionState } from '#engine/session/state/state';
 import { isUp } from '#engine/snapshot/obstacles';
+import { parseWholeNumber } from '#lib/typedNumber';
 import { type Address, formatAddress } from '#simulator/address';
-import { callDone, callStart, callStatus, suggestInstance, suggestValue } from './serverCalls.ts';
+import {
+  callDone,
+  callStart,
+  findSeqError,
+  findStartError,
+  suggestInstance,
+  suggestValue,
+} from './serverCalls.ts';
 
 export type CallName = 'Start' | 'Status' | 'Done';
 
@@ -60,22 +68,38 @@ export function pickCaller({ store, setRequestOptions }: Session, caller: Addres
   setRequestOptions({ ...store.getState().requestOptions, caller });
 }
 
+/** Returns the reason why the form cannot make this call now, or null if it can. */
+export function findCallError(
+  state: SessionState,
+  name: CallName,
+  typed: TypedFields,
+): string | null {
+  const { server, seq, value, askedSeq } = getCallArguments(state, typed);
+  const { world } = (name !== 'Status' && state.visitOrigin?.snapshot) || state.snapshot;
+  if (!isUp(world, server)) return `${formatAddress(server)} is not running.`;
+  return name === 'Start' ? findStartError(seq, value) : findSeqError(askedSeq);
+}
+
 /**
  * Calls Start, Status or Done at the server chosen in the Paxos library form. Returns an error
  * message, or null on success.
  */
 export function submitCall(session: Session, name: CallName, typed: TypedFields): string | null {
   const { visits, store, notices, playback } = session;
+  const error = findCallError(store.getState(), name, typed);
+  if (error !== null) return error;
   // The arguments are those that the form shows, also while the user looks at the past.
   const { server, seq, value, askedSeq } = getCallArguments(store.getState(), typed);
   // Status may ask about the past. Start or Done would discard the later calls there, so return to
   // the latest event first.
   if (name !== 'Status') visits.goBack();
-  const { snapshot, eventIndex, length, requestOptions, isPlayedByHand } = store.getState();
-  if (!isUp(snapshot.world, server)) return `${formatAddress(server)} is not running.`;
+  const { eventIndex, length, requestOptions, isPlayedByHand } = store.getState();
   // Otherwise Undo would change the chosen server back to that of an earlier call.
   pickCaller(session, server);
-  if (name === 'Status') return callStatus(session, server, askedSeq);
+  if (name === 'Status') {
+    session.callStatus({ server, seq: parseWholeNumber(askedSeq) });
+    return null;
+  }
   const refusal =
     name === 'Done' ? callDone(session, server, askedSeq) : callStart(session, server, seq, value);
   if (refusal !== null) return refusal;
