@@ -37,6 +37,11 @@ export interface Lapse {
   readonly furtherBugs: readonly string[];
   readonly isEachEnough: boolean;
   /**
+   * The bugs that only brought the harm sooner. Without one of them this run's events would be
+   * harmless, but the messages still in flight would do the same harm.
+   */
+  readonly hasteningBugs: readonly string[];
+  /**
    * The protocol rules that the bugs or the lost disk break in this event. A rule is included even
    * if the run has already broken it earlier, and so reports no violation of it here.
    */
@@ -178,9 +183,9 @@ export function findLapse(
     // A bug that only lets another bug do its harm sooner is not a cause.
     const lasting = needed.filter((bug) => isHarmless(settle(replay(steps, [bug]))));
     if (needed.length > 0 || harmsWithout(suspects))
-      return { bugs: lasting.length > 0 ? lasting : needed, isEachEnough: false };
+      return { bugs: lasting.length > 0 ? lasting : needed, needed, isEachEnough: false };
     const enough = suspects.filter((bug) => harmsWithout(suspects.filter((one) => one !== bug)));
-    return { bugs: enough, isEachEnough: enough.length > 1 };
+    return { bugs: enough, needed, isEachEnough: enough.length > 1 };
   }
 
   /**
@@ -230,6 +235,7 @@ export function findLapse(
     );
     return {
       ...cause,
+      hasteningBugs: guilt.needed.filter((bug) => !guilt.bugs.includes(bug)),
       step: Math.max(step, 0),
       server: getActor(recorded),
       breaches,
@@ -270,7 +276,7 @@ export function findLapse(
   if (!found) return null;
   // A single suspect is tried too if a disk was lost, since the disk alone may be the cause.
   if (found.suspects.length <= (losesDisk(getStepOrStart(found.step)) ? 0 : 1))
-    return toLapse(found.step, { bugs: found.suspects, isEachEnough: false });
+    return toLapse(found.step, { bugs: found.suspects, needed: [], isEachEnough: false });
   const guilt = trySuspects(found.suspects, found.step);
   const ofGuilty = search((bug) => guilt.bugs.includes(bug));
   return ofGuilty && toLapse(ofGuilty.step, guilt);
@@ -279,6 +285,8 @@ export function findLapse(
 /** The bugs that replays have shown to cause a wrong outcome. */
 interface Guilt {
   readonly bugs: readonly string[];
+  /** The bugs that the run's own events needed in order to lead to the outcome. */
+  readonly needed: readonly string[];
   /**
    * Whether each of the bugs causes the wrong outcome on its own. If false, the outcome needs all
    * of them.

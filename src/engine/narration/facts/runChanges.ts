@@ -40,7 +40,8 @@ export function findRunChanges(
   const ids = new Set(toggles.flatMap(({ broken }) => broken));
   const enabled = [...ids].flatMap((id) => findBug(protocol, id) ?? []);
   const bugs = enabled.filter(
-    ({ id }) => !lapse || [...lapse.bugs, ...lapse.furtherBugs].includes(id),
+    ({ id }) =>
+      !lapse || [...lapse.bugs, ...lapse.furtherBugs, ...lapse.hasteningBugs].includes(id),
   );
   function listFirst(matches: (event: SlotEvent) => boolean): readonly StatusEvent[] {
     const all = slotEvents.filter(

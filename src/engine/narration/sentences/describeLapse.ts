@@ -23,13 +23,16 @@ export function nameLapse({ server, bugs }: Lapse, protocol: ProtocolName): Phra
 
 /**
  * Names the full cause of a safety violation, for use at the end of a sentence. It gives the bug or
- * lost disk at the event that is blamed (`lapse`), and any further bugs that are also to blame.
+ * lost disk at the event that is blamed (`lapse`), and any further bugs that are also to blame or
+ * that brought the harm sooner.
  */
 export function nameCause(lapse: Lapse, protocol: ProtocolName): PhraseOrString {
-  const { furtherBugs, isEachEnough } = lapse;
+  const { furtherBugs, hasteningBugs, isEachEnough } = lapse;
   const cause = nameLapse(lapse, protocol);
-  if (furtherBugs.length === 0) return cause;
-  if (!isEachEnough) return phrase`${cause}, together with ${nameBugs(furtherBugs, protocol)}`;
+  const add = (words: string, bugs: readonly string[]): PhraseOrString =>
+    bugs.length > 0 ? phrase`, ${words} ${nameBugs(bugs, protocol)}` : '';
+  if (!isEachEnough || furtherBugs.length === 0)
+    return phrase`${cause}${add('together with', furtherBugs)}${add('hastened by', hasteningBugs)}`;
   const others = furtherBugs.map((bug) => formatQuotedBugTitles(protocol, [bug]));
   return phrase`${cause}, but either that bug or ${joinPhrases(others, ' or ')} alone would do the harm`;
 }

@@ -3,7 +3,7 @@
  * chosen. If there is no wrong outcome yet, it marks the first broken protocol rule.
  */
 
-import { getLapse } from '#engine/history/traceQueries';
+import { getLapse, listBetween } from '#engine/history/traceQueries';
 import type { Contest } from '#engine/narration/facts/ballots/contest';
 import {
   type BallotPhase,
@@ -55,14 +55,16 @@ export function markBrokenRule(
 ): ColumnsModel {
   const departure = findDeparture(source);
   const isInSlot = departure !== null && (departure.slot ?? contest.slot) === contest.slot;
-  const breaches = isInSlot ? listBreaches(source, contest, departure) : [];
+  const breaches = isInSlot ? [...listBreaches(source, contest, departure)] : [];
   const violation = describeHarm(source, contest);
-  if (breaches.length === 0) {
-    const lapse = isInSlot ? getLapse(source) : null;
-    const columns = lapse ? model.columns.map((one) => markBug(one, lapse)) : model.columns;
-    return { ...model, columns, violation };
-  }
-  const columns = model.columns.map((column) => {
+  const lapse = isInSlot ? getLapse(source) : null;
+  if (lapse && breaches.length === 0) breaches.push(...listEarlyDecisions(source, contest, lapse));
+  const marked = model.columns.map((one) =>
+    lapse && breaches.length === 0 ? markBug(one, lapse) : one,
+  );
+  if (lapse) breaches.push(...listFurtherBreaches(source, contest, lapse));
+  if (breaches.length === 0) return { ...model, columns: marked, violation };
+  const columns = marked.map((column) => {
     const own = breaches.filter((one) => one.isIn(column));
     // A broken rule may have ignored any of the promises.
     return own.length > 0 ? own.reduce(blame, column) : { ...column, isRoutine: false };
@@ -70,15 +72,19 @@ export function markBrokenRule(
   return { ...model, columns, violation };
 }
 
+const toDeparture = (violation: Violation): Departure => ({
+  step: violation.step,
+  server: Number(violation.because.server),
+  slot: violation.proof.position,
+  property: violation.property,
+  violation,
+});
+
+const isQuorumRule = (property: string): boolean =>
+  property === 'MP-quorum' || property === 'SD-quorum-distinct';
+
 function findDeparture(source: ColumnSource): Departure | null {
   const { violations, protocol } = source.snapshot;
-  const toDeparture = (violation: Violation): Departure => ({
-    step: violation.step,
-    server: Number(violation.because.server),
-    slot: violation.proof.position,
-    property: violation.property,
-    violation,
-  });
   if (!getMainHarm(violations)) {
     const first = getMainViolation(violations);
     return first && toDeparture(first);
@@ -122,9 +128,51 @@ function listBreaches(
         return { lane, deed, duty: 'should be new', isIn: isColumnOf(phase) };
       });
   const miscounts = phases.flatMap((phase) => (violation && findMiscount(phase, violation)) ?? []);
-  if (property === 'MP-quorum' || property === 'SD-quorum-distinct')
+  if (isQuorumRule(property))
     return [...ownPhases.flatMap((phase) => findShortQuorum(phase, step) ?? []), ...miscounts];
   return [...phases.flatMap((phase) => findIgnoredVote(source, phase, step) ?? []), ...miscounts];
+}
+
+/** Returns the rules that were broken by the other bugs which this run needed for its harm. */
+function listFurtherBreaches(
+  source: ColumnSource,
+  contest: Contest,
+  lapse: Lapse,
+): readonly Breach[] {
+  const { protocol, violations } = source.snapshot;
+  return (lapse.isEachEnough ? [] : [...lapse.furtherBugs, ...lapse.hasteningBugs]).flatMap(
+    (bug) => {
+      const rule = findBug(protocol, bug)?.breaks ?? '';
+      // The checker records only a rule's first violation, but every short quorum can be seen.
+      if (isQuorumRule(rule))
+        return listPhases(source, contest).flatMap((one) => findShortQuorum(one, lapse.step) ?? []);
+      const first = violations.find(({ property }) => property === rule);
+      const isInSlot = first && (first.proof.position ?? contest.slot) === contest.slot;
+      return isInSlot ? listBreaches(source, contest, toDeparture(first)) : [];
+    },
+  );
+}
+
+/** Returns the phase 2 in which the blamed event decides a value that no majority has voted for. */
+function listEarlyDecisions(
+  source: ColumnSource,
+  contest: Contest,
+  { step, server }: Lapse,
+): readonly Breach[] {
+  const hasDecided = listBetween(source.trace.slotEvents, step, step).some(
+    (one) => one.kind === 'decision' && one.server === server && one.slot === contest.slot,
+  );
+  return listPhases(source, contest).flatMap((phase) => {
+    const { kind, ballot, responses, majority } = phase;
+    const votes = responses.filter(isVote);
+    const isCountedNow = votes.some(
+      ({ reply, eventIndex }) => (reply?.endEventIndex ?? eventIndex) === step,
+    );
+    const isOwn = kind === 'accept' && ballot.proposer === server;
+    if (!hasDecided || !isOwn || !isCountedNow || votes.length >= majority) return [];
+    const deed = pluralize(votes.length, 'vote');
+    return { lane: server, deed, duty: `should await ${majority}`, isIn: isColumnOf(phase) };
+  });
 }
 
 const isColumnOf =
@@ -175,11 +223,16 @@ function findIgnoredVote(source: ColumnSource, phase: BallotPhase, step: number)
 
 /**
  * Puts the generic warning "the bug acts" on an acceptor's box, if this column shows the event that
- * is blamed for a violation. It is used when there is no specific text for the bug.
+ * is blamed for a violation. It is used when there is no specific text for the bug. A decision's
+ * box is never marked, because it has to show its value.
  */
 function markBug(column: Column, { step, server, bugs }: Lapse): Column {
   const lapsed = column.marks.find(
-    ({ lane, own, request }) => lane === server && (own?.step ?? request?.end.step) === step,
+    ({ kind, lane, own, request }) =>
+      kind !== 'decided' &&
+      kind !== 'learned' &&
+      lane === server &&
+      (own?.step ?? request?.end.step) === step,
   );
   if (!lapsed || bugs.length === 0) return column;
   const warning: Label = [{ text: '⚠ the bug acts', tone: 'warning' }];

@@ -1,8 +1,12 @@
 import { readdirSync } from 'node:fs';
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { getLapse } from '#engine/history/traceQueries';
+import { nameCause } from '#engine/narration/sentences/describeLapse';
+import { decodeScenario } from '#engine/scenario/format/index';
 import { getHighestSlot } from '#engine/snapshot/logCells';
 import { getProtocol, PROTOCOL_NAMES } from '#protocols/registry/protocols';
+import { renderPhrase } from '#protocols/shared/phrase';
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { createTestSession } from '#testing/engine/session/session.testkit';
@@ -138,6 +142,55 @@ test.each([
   expect(timeline.columns.columns.flatMap(({ marks }) => marks)).toContainEqual(
     expect.objectContaining({ lane, brokenRule: `Rule broken: ${text}` }),
   );
+});
+
+test('a decision on too few votes is marked in its phase 2, and keeps its value', () => {
+  const source = playLesson('bugs/multi-small-quorum');
+  const marks = buildBallotsTimeline(source, 1, { isWholeStory: true }).columns.columns.flatMap(
+    (column) => column.marks,
+  );
+  expect(marks.filter(({ brokenRule }) => brokenRule)).toMatchObject([
+    { lane: 3, kind: 'accepted', brokenRule: 'Rule broken: 1 vote, but should await 2' },
+  ]);
+});
+
+test('of two bugs that a run needed for its harm, both are named and marked', () => {
+  const broken = ['stores-every-pvalue', 'scout-needs-one'];
+  const leaders = ['S1', 'S3'];
+  const { scenario } = decodeScenario(
+    JSON.stringify({
+      format: 'paxoscope/1',
+      title: 'Two leaders',
+      cluster: {
+        ...{ protocol: 'pmmc', peers: 3, delivery: 'manual', edition: 3, monitor: 'promised' },
+        ...{ broken, network: { delay: [10, 10] }, roles: { replicas: leaders, leaders } },
+      },
+      script: [
+        { propose: { peer: 'S1', value: 'A' } },
+        { drop: { kind: 'propose', from: 'S1' } },
+        { propose: { peer: 'S3', value: 'B' } },
+        { drop: { kind: 'propose', from: 'S3' } },
+        { deliver: { kind: 'p2a', from: 'S3', to: 'S1' } },
+        { deliver: { kind: 'p2a', from: 'S1', to: 'S2' } },
+        { say: 'Both are chosen.' },
+      ],
+    }),
+  );
+  const { session, state } = createTestSession(scenario);
+  session.lesson.goToSlide(0);
+  const source = { ...state(), records: session.record, vocabulary: 'papers' };
+  expect(renderPhrase(nameCause(getLapse(source), 'pmmc'))).toBe(
+    'the bug “A rejected pvalue is stored” at S2, hastened by the bug “A scout returns after one promise”',
+  );
+  const { columns } = buildBallotsTimeline(source, 1, { isWholeStory: true }).columns;
+  const marks = columns.flatMap((column) => column.marks);
+  expect(
+    marks.flatMap(({ lane, brokenRule }) => (brokenRule ? `S${lane} ${brokenRule}` : [])),
+  ).toEqual([
+    'S1 Rule broken: 1 promise, but should await 2',
+    'S3 Rule broken: 1 promise, but should await 2',
+    'S2 Rule broken: accepted, but should reject',
+  ]);
 });
 
 test('a lapse that breaks no rule by itself is marked instead of the first broken rule', () => {
