@@ -123,6 +123,22 @@ export function findLastKey<T>(map: IntMap<T>, predicate: (value: T) => boolean)
   return -1;
 }
 
+/** The lowest key at or above `from` whose value matches, or -1 if there is none. */
+export function findKeyFrom<T>(
+  { chunks }: IntMap<T>,
+  from: number,
+  predicate: (value: T) => boolean = () => true,
+): number {
+  for (let i = findChunk(chunks, baseOf(from)); i < chunks.length; i++) {
+    const { base, items } = chunks[i] as Chunk<T>;
+    const place = items.findIndex(
+      (item, j) => item !== null && base + j >= from && predicate(item),
+    );
+    if (place >= 0) return base + place;
+  }
+  return -1;
+}
+
 /** The keys at or above `from`, ascending. */
 export function keysFrom<T>({ chunks }: IntMap<T>, from: number): number[] {
   return chunks

@@ -6,6 +6,7 @@ import { getProtocol } from '#protocols/registry/protocols';
 import {
   getFirstRetainedSlot,
   getLastDecidedSlot,
+  getNextDecidedSlot,
   getServerDataAt,
   getTouchedSlots,
   isHole,
@@ -132,11 +133,6 @@ export interface MarkedStep extends EventStep {
 type WithoutBase<T> = T extends BaseEvent ? Omit<T, keyof BaseEvent> : never;
 export type Happening = WithoutBase<SlotEvent>;
 
-/**
- * The maximum number of consecutive holes that are counted in a server's log. A proposal far beyond
- * the end of the log would otherwise leave a huge range to scan.
- */
-const MAX_COUNTED_HOLES = 100;
 const STATUS_KINDS = ['crash', 'restart', 'pause', 'resume'] as const;
 
 export const isPresent = ({ status, isCutOff }: ServerStanding): boolean =>
@@ -325,9 +321,7 @@ function findHoles(
   let first = Math.max(firstKept, searchedUpTo);
   while (first < lastDecided && !isHole(data, first)) first++;
   if (first >= lastDecided) return { lastDecided, holes: null };
-  let last = first;
-  while (last < first + MAX_COUNTED_HOLES && isHole(data, last + 1)) last++;
-  return { lastDecided, holes: [first, last] };
+  return { lastDecided, holes: [first, getNextDecidedSlot(data, first) - 1] };
 }
 
 /**

@@ -1,4 +1,4 @@
-import { range } from 'd3-array';
+import { keysFrom } from '#lib/intMap';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import {
   getFirstRetainedSlot,
@@ -8,13 +8,6 @@ import {
 import type { Address } from '#simulator/address';
 import type { Snapshot } from '../scenario/run.ts';
 import { listServers } from './connectedServers.ts';
-import { getHighestSlot } from './logCells.ts';
-
-/**
- * The maximum number of slots that are searched for decisions that a server is missing. A proposal
- * far beyond the end of the log would otherwise leave a huge range to scan.
- */
-const MAX_SEARCHED_SLOTS = 5000;
 
 /**
  * Whether some server has decided the slot, but this server has not. A slot that this server has
@@ -28,9 +21,8 @@ export function isMissing({ world, facts }: Snapshot, server: Address, slot: num
 }
 
 export function listMissingSlots(snapshot: Snapshot, server: Address): readonly number[] {
-  const first = getFirstKept(snapshot, server);
-  const end = Math.min(getHighestSlot(snapshot) + 1, first + MAX_SEARCHED_SLOTS);
-  return range(first, end).filter((slot) => isMissing(snapshot, server, slot));
+  const used = keysFrom(snapshot.facts.instances, getFirstKept(snapshot, server));
+  return used.filter((slot) => isMissing(snapshot, server, slot));
 }
 
 /**

@@ -74,6 +74,9 @@ export const getLastKnownSlot = (serverData: ServerData): number =>
 export const getLastDecidedSlot = (serverData: ServerData): number =>
   getProtocolOf(serverData).getLastDecidedSlot(serverData);
 
+export const getNextDecidedSlot = (serverData: ServerData, from: number): number =>
+  getProtocolOf(serverData).getNextDecidedSlot(serverData, from);
+
 /**
  * Returns the last slot that the server has executed, which is less than the first slot if it has
  * executed nothing. Returns null if this server does not execute the log.

@@ -6,6 +6,7 @@
 
 import type { PhraseOrString } from '#protocols/shared/phrase';
 import type { Address } from '#simulator/address';
+import type { SlotRange } from './slots/slotRanges.ts';
 
 export interface Evidence {
   /**
@@ -19,7 +20,7 @@ export interface Evidence {
   /**
    * The holes that the caption is about, or that no-ops have filled. The log shows them as cells.
    */
-  readonly holes?: readonly number[] | undefined;
+  readonly holes?: readonly SlotRange[] | undefined;
   /**
    * The part of the state that the caption is about: the server's log cells, its garbage-collection
    * point (`min`), or a fault that stops the cluster (`obstacle`).

@@ -1,6 +1,7 @@
 import type { Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
+import type { SlotRange } from './slots/slotRanges.ts';
 
 /**
  * A fact that a caption can state about garbage collection, about the log's slots, or about a
@@ -103,9 +104,9 @@ export type SlotFact =
    * The slot `later` has just been decided while the earlier `slots` are undecided, which makes
    * them holes.
    */
-  | { readonly kind: 'newHoles'; readonly slots: readonly number[]; readonly later: number }
+  | { readonly kind: 'newHoles'; readonly slots: readonly SlotRange[]; readonly later: number }
   /** Only this server has holes in these slots, because it missed their decisions. */
-  | { readonly kind: 'ownHoles'; readonly server: Address; readonly slots: readonly number[] }
+  | { readonly kind: 'ownHoles'; readonly server: Address; readonly slots: readonly SlotRange[] }
   | {
       readonly kind: 'fillingOwnHole';
       readonly server: Address;

@@ -113,7 +113,7 @@ function describeNewHole(step: StopCheckContext): PhraseOrString | null {
   for (let at = Math.max(getFirstRetainedSlot(is), known + 1); at < last; at++)
     if (isHole(is, at))
       return toSentence(
-        describeFact({ kind: 'ownHoles', server: node, slots: [at] }, step.after.protocol),
+        describeFact({ kind: 'ownHoles', server: node, slots: [[at, at]] }, step.after.protocol),
       );
   return null;
 }

@@ -1,5 +1,6 @@
 import { range, sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { NO_OP } from '#protocols/shared/value';
 import { asText, says, startsWith } from '#testing/captions.testkit';
 import { followLibrary } from '#testing/claims/library.testkit';
 import { findFalseMilestoneSentences } from '#testing/claims/milestones.testkit';
@@ -7,6 +8,7 @@ import { findFalseSentences, observeRun } from '#testing/claims/outcome.testkit'
 import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { scaleCount } from '#testing/lib/scale.testkit';
+import { buildSandboxTimeline } from '#testing/web/diagrams/sandboxPicture.testkit';
 import { describeMilestone } from '../../narration/sentences/describeMilestone.ts';
 import { getLogProgress } from '../../snapshot/logMarkers.ts';
 import { LIBRARY_OPTIONS } from '../sandbox/newRun.ts';
@@ -54,6 +56,18 @@ describe('the lab’s examples', () => {
         '.',
       ),
     );
+  });
+
+  test.each([2000, 1_000_000_000])('all holes below instance %i are named', (seq) => {
+    const run = openLibrary();
+    run.start(1, seq, 'pear');
+    expect(run.finish()).toContain(asText(says.stillHoles({ slots: `instances 0 to ${seq - 1}` })));
+    const listHoleLabels = () => buildSandboxTimeline(run.session).spans.map(({ label }) => label);
+    expect(listHoleLabels()).toContain(`holes in 0–${seq - 1}`);
+    run.start(1, 500, 'plum');
+    const slots = `instances 0 to 499 and 501 to ${seq - 1}`;
+    expect(run.finish()).toContain(asText(says.stillHoles({ slots })));
+    expect(listHoleLabels()).toContain(`holes in 0–499, 501–${seq - 1}`);
   });
 
   test('Min moves once every Done has travelled, and a Start below it is ignored', () => {
@@ -127,6 +141,13 @@ describe('the lab’s examples', () => {
         ' with the value apple: S3 has learned that apple is chosen.',
       ),
     );
+  });
+
+  test('Status names a no-op without calling it a value', () => {
+    const run = openLibrary(3);
+    run.start(1, 0, NO_OP);
+    run.finish();
+    expect(run.status(1, 0)).toContain(' with the no-op: S1 has learned that the no-op is chosen.');
   });
 
   test('a lone server decides and forgets within the call', () => {

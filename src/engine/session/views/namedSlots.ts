@@ -3,6 +3,7 @@ import { NO_OP } from '#protocols/shared/value';
 import type { BranchRecords } from '../../history/branchRecords.ts';
 import { getStanding, listBetween } from '../../history/traceQueries.ts';
 import { explainRun } from '../../narration/facts/explainRun.ts';
+import { countSlots, type SlotRange } from '../../narration/facts/slots/slotRanges.ts';
 import { skipsSlotInUse } from '../../narration/sentences/milestoneWords.ts';
 import type { MilestonePart } from '../../narration/stops/milestoneParts.ts';
 import type { SessionState } from '../state/state.ts';
@@ -27,7 +28,10 @@ export function listNamedSlots(state: SessionState): readonly number[] {
   const { evidence } = resolveCaption(state);
   const cited = evidence.slot ?? getCurrentSlot();
   const allHoles = evidence.holes ?? parts.flatMap((part) => listHolesOf(state, part));
-  const holes = allHoles.length <= MAX_HOLES ? allHoles : [];
+  const holes =
+    countSlots(allHoles) <= MAX_HOLES
+      ? allHoles.flatMap(([first, last]) => range(first, last + 1))
+      : [];
   return [...new Set([...holes, ...ofParts, cited, getCurrentSlot(), ...ofEvent, ...chosen])];
 }
 
@@ -42,13 +46,12 @@ const MAX_HOLES = 3;
  * Returns the holes that one event of a caption reports, or the slots in which that event proposes
  * or decides a no-op.
  */
-function listHolesOf({ trace }: SessionState, { kind, step }: MilestonePart): readonly number[] {
+function listHolesOf({ trace }: SessionState, { kind, step }: MilestonePart): readonly SlotRange[] {
   const { eventIndex, outcome } = step;
   const holes = getStanding({ trace }, eventIndex).servers[(outcome.node ?? 0) - 1]?.holes;
-  if (kind === 'hole' && holes)
-    return range(holes[0], Math.min(holes[1] + 1, holes[0] + MAX_HOLES + 1));
-  return listBetween(trace.slotEvents, eventIndex, eventIndex).flatMap((event) =>
-    'value' in event && event.value === NO_OP ? event.slot : [],
+  if (kind === 'hole' && holes) return [holes];
+  return listBetween(trace.slotEvents, eventIndex, eventIndex).flatMap((event): SlotRange[] =>
+    'value' in event && event.value === NO_OP ? [[event.slot, event.slot]] : [],
   );
 }
 

@@ -1,32 +1,46 @@
-import { range } from 'd3-array';
+import { keysFrom } from '#lib/intMap';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { getServerState } from '#protocols/api/world';
-import { getProtocol } from '#protocols/registry/protocols';
-import { isHole } from '#protocols/registry/serverQueries';
+import {
+  getFirstRetainedSlot,
+  getLastDecidedSlot,
+  isDecidedIn,
+} from '#protocols/registry/serverQueries';
 import type { Value } from '#protocols/shared/value';
 import type { Address } from '#simulator/address';
 import type { Snapshot } from '../../../scenario/run.ts';
 import { getHighestMin, getLogProgress } from '../../../snapshot/logMarkers.ts';
 import type { ExplainedRun } from '../explainRun.ts';
+import { listGaps, type SlotRange } from './slotRanges.ts';
 
-/** How many slots before a decided slot are searched for holes. */
-const MAX_SLOTS_BACK = 1000;
 const MAX_RECENT_MESSAGES = 300;
 
 export const isUndecided = ({ facts }: Snapshot, slot: number): boolean =>
   getSlotFacts(facts, slot).learned.length === 0;
 
 /** Returns the slots below the slot `decided` that no server has decided. */
-export function listHolesBelow(snapshot: Snapshot, decided: number): readonly number[] {
-  const start = Math.max(getHighestMin(snapshot), decided - MAX_SLOTS_BACK);
-  return range(start, decided).filter((slot) => isUndecided(snapshot, slot));
+export function listHolesBelow(snapshot: Snapshot, decided: number): readonly SlotRange[] {
+  const first = getHighestMin(snapshot);
+  const used = keysFrom(snapshot.facts.instances, first);
+  return listGaps(
+    [first, decided - 1],
+    used.filter((slot) => !isUndecided(snapshot, slot)),
+  );
 }
 
 /** Returns the holes in a server's log, up to and including the slot `last`. */
-export function listOwnHoles(snapshot: Snapshot, server: Address, last: number): readonly number[] {
+export function listOwnHoles(
+  snapshot: Snapshot,
+  server: Address,
+  last: number,
+): readonly SlotRange[] {
   const state = getServerState(snapshot.world, server);
-  const start = Math.max(getProtocol(snapshot.protocol).first, last - MAX_SLOTS_BACK);
-  return range(start, last + 1).filter((slot) => state && isHole(state, slot));
+  if (!state) return [];
+  const first = getFirstRetainedSlot(state);
+  const decided = keysFrom(snapshot.facts.instances, first).filter((slot) =>
+    isDecidedIn(state, slot),
+  );
+  return listGaps([first, Math.min(last, getLastDecidedSlot(state))], decided);
 }
 
 export const isForgottenByAll = (snapshot: Snapshot, slot: number): boolean =>
