@@ -161,7 +161,7 @@ const ignoreVote: SentenceFor<'leader.ignoreVote'> = (because, me) => {
     return phrase`${what}: that reply is for ${formatBallot(answered)}, but ${me}’s ballot is now ${formatBallot(present)}.`;
   if (!accepted)
     return phrase`${what}: ${formatServer(from)} rejected the accept, having promised ${promised ? formatBallot(promised) : 'no ballot'}.`;
-  if (slot <= cleared) return phrase`${what}: that slot is garbage-collected.`;
+  if (slot <= cleared) return phrase`${what}: that slot is cleared.`;
   return phrase`${what}: ${formatServer(from)} has already been counted.`;
 };
 
@@ -193,7 +193,7 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
   'acceptor.vote': voteFor,
   'acceptor.refuseP2A': refuseP2A,
   'acceptor.ignoreCleared': ({ slot, cleared }, me) =>
-    phrase`${me} ignores an accept for slot ${slot}: everything up to slot ${cleared} is garbage-collected.`,
+    phrase`${me} ignores an accept for slot ${slot}: everything up to slot ${cleared} is cleared.`,
 
   'leader.miss': (because, me) =>
     explainAction(
@@ -208,7 +208,7 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
   'leader.stepDown': ({ ballot, higher, from }, me) =>
     phrase`${formatServer(from)} reports the higher ballot ${formatBallot(higher)}, so ${me} is preempted and abandons ${formatBallot(ballot)}.`,
   'leader.leaveLead': ({ ballot, from, slot, cleared }, me) =>
-    phrase`${me} abandons ${formatBallot(ballot)}: it lacks ${formatSlotRange(slot, cleared)}, which ${formatServer(from)} has applied and garbage-collected. Only a server that has applied that much can lead.`,
+    phrase`${me} abandons ${formatBallot(ballot)}: it lacks ${formatSlotRange(slot, cleared)}, which ${formatServer(from)} has applied and cleared. Only a server that has applied that much can lead.`,
   'leader.noQuorum': ({ ballot }, me) =>
     phrase`${me} abandons ${formatBallot(ballot)}: it has not heard from a majority in time. Servers that still hear it would otherwise refuse to elect another leader.`,
   'leader.askFirst': ({ leader }, me) =>
@@ -262,12 +262,12 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
   'learner.report': ({ from, executed }, me) =>
     phrase`${me} answers ${formatServer(from)}’s heartbeat: it has applied ${upTo(executed)}.`,
   'learner.lost': ({ from, slot }, me) =>
-    phrase`${me} lacks slot ${slot}, which ${formatServer(from)} has garbage-collected: unless another server still has it, ${me} can never catch up without a snapshot.`,
+    phrase`${me} lacks slot ${slot}, which ${formatServer(from)} has cleared: unless another server still has it, ${me} can never catch up without a snapshot.`,
 
   'log.clear': ({ first, last, ...context }, me) =>
     explainAction(
       context,
-      phrase`${me} garbage-collects ${formatSlotRange(first, last)}`,
+      phrase`${me} clears ${formatSlotRange(first, last)}`,
       phrase`: every server has applied ${itOrThem(first, last)}`,
     ),
 };

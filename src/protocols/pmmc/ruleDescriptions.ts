@@ -186,7 +186,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'leader.answerDecided': ({ from, slot, value }, me) =>
     phrase`${me}’s leader tells ${formatPossessive(from, me)} replica that slot ${slot} is decided: ${nameValue(value)}.`,
   'leader.passOverCleared': ({ from, slot, cleared }, me) =>
-    phrase`${me}’s leader ignores ${formatPossessive(from, me)} proposal for slot ${slot}: everything up to slot ${cleared} is garbage-collected, and other replicas know it.`,
+    phrase`${me}’s leader ignores ${formatPossessive(from, me)} proposal for slot ${slot}: everything up to slot ${cleared} is cleared, and other replicas know it.`,
   'leader.preempted': preempted,
   'leader.noteHigher': ({ higher, next }, me) =>
     phrase`${me}’s leader learns of an even higher ballot, ${formatBallot(higher)}: its next ballot will be ${formatBallot(next)}.`,
@@ -236,13 +236,13 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'acceptor.acceptPvalue': acceptPvalue,
   'acceptor.refusePvalue': refusePvalue,
   'acceptor.passOverCleared': ({ slot, cleared }, me) =>
-    phrase`${me}’s acceptor ignores an accept for slot ${slot}: everything up to slot ${cleared} is garbage-collected.`,
+    phrase`${me}’s acceptor ignores an accept for slot ${slot}: everything up to slot ${cleared} is cleared.`,
   'acceptor.refuseCleared': ({ slot, cleared }, me) =>
-    phrase`${me}’s acceptor rejects an accept for slot ${slot}: everything up to slot ${cleared} is decided and garbage-collected.`,
+    phrase`${me}’s acceptor rejects an accept for slot ${slot}: everything up to slot ${cleared} is decided and cleared.`,
   'acceptor.clearLog': ({ first, last, ...context }, me) =>
     explainAction(
       context,
-      phrase`${me} garbage-collects the proposals and accepted values of ${formatSlotRange(first, last)}`,
+      phrase`${me} clears the proposals and accepted values of ${formatSlotRange(first, last)}`,
       phrase`: enough replicas have applied that much to help the others catch up`,
     ),
 

@@ -6,7 +6,7 @@ import { PROTOCOLS } from './protocols.ts';
 test('a rule is described by its own protocol', () => {
   expect(renderPhrase(describeRule('log.clear', { first: 1, last: 2 }, 'S3'))).toBe(
     // These words belong to a rule's own sentence.
-    'S3 garbage-collects slots 1 to 2: every server has applied them.',
+    'S3 clears slots 1 to 2: every server has applied them.',
   );
 });
 

@@ -20,7 +20,7 @@ export const LOG_ACCEPTOR_SUMMARY: RoleSummary = {
   },
   routineReasons: {
     'promise again': 'the same ballot again',
-    'slot is cleared': 'the slot is forgotten',
-    CLEAR: 'old slots can be forgotten',
+    'slot is cleared': 'the slot is cleared',
+    CLEAR: 'old slots can be cleared',
   },
 };

@@ -471,7 +471,7 @@ const CLAUSES = [
     },
   ],
   [
-    pattern(`${REJECTION}, because it has garbage-collected \\w+ (\\d+)`),
+    pattern(`${REJECTION}, because it has (?:forgotten|cleared) \\w+ (\\d+)`),
     (run, server, category, ballot, slot) =>
       findRejection(run, server, category, ballot) && getMin(run, server) > Number(slot),
   ],
@@ -490,7 +490,7 @@ const CLAUSES = [
     (run, server, slots) => listSlots(slots).every((slot) => hadHole(run, slot, server)),
   ],
   [
-    pattern('((?:S\\d(?:, | and )?)+) garbage-collects? up to slot (\\d+)'),
+    pattern('((?:S\\d(?:, | and )?)+) clears? up to slot (\\d+)'),
     (run, names, slot) => toNumbers(names).every((one) => getMin(run, one) === Number(slot) + 1),
   ],
   [

@@ -112,7 +112,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'acceptor.ignoreCleared': [
     [
       [
-        '{me} ignores an accept for slot {slot}: everything up to slot {last} is garbage-collected.',
+        '{me} ignores an accept for slot {slot}: everything up to slot {last} is cleared.',
         (seen, { slot, last }) =>
           slot <= last &&
           seen.server.learner.context.cleared === last &&
@@ -237,7 +237,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ],
     [
       [
-        ', which {from} has applied and garbage-collected. Only a server that has applied that much can lead.',
+        ', which {from} has applied and cleared. Only a server that has applied that much can lead.',
         (seen, { from }) => sender(seen) === from,
       ],
     ],
@@ -495,7 +495,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
           isHigher(seen, ballot),
       ],
       [
-        ': that slot is garbage-collected.',
+        ': that slot is cleared.',
         ({ server, received }) =>
           received?.kind === 'p2b' && received.slot <= server.learner.context.cleared,
       ],
@@ -692,7 +692,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'learner.lost': [
     [
       [
-        '{me} lacks slot {slot}, which {from} has garbage-collected: unless another server still has it, {me} can never catch up without a snapshot.',
+        '{me} lacks slot {slot}, which {from} has cleared: unless another server still has it, {me} can never catch up without a snapshot.',
         (seen, { slot, from }) =>
           sender(seen) === from && lacksCleared(seen, slot, slot) && !isHeldHere(seen, slot),
       ],
@@ -702,11 +702,11 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'log.clear': [
     [
       [
-        '{me} garbage-collects slot {slot}: every server has applied it.',
+        '{me} clears slot {slot}: every server has applied it.',
         (seen, { slot }) => clears(seen, slot, slot),
       ],
       [
-        '{me} garbage-collects slots {first} to {last}: every server has applied them.',
+        '{me} clears slots {first} to {last}: every server has applied them.',
         (seen, { first, last }) => first < last && clears(seen, first, last),
       ],
     ],

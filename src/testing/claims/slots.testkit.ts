@@ -8,7 +8,7 @@ export const listSlots = (names) =>
   );
 
 export const LOST_SLOT_CLAIM = [
-  /^S(\d) cannot catch up: the others have garbage-collected \w+ (\d+)$/,
+  /^S(\d) cannot catch up: the others have (?:forgotten|cleared) \w+ (\d+)$/,
   ({ snapshot }, server, slot) =>
     snapshot.world.nodes.every(({ address }) => {
       const { firstKept, applied } = getLogProgress(snapshot, address);

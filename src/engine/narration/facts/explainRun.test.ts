@@ -272,7 +272,7 @@ describe('after servers have lost their disks', () => {
     wipe(run, 1);
     run.put(0, [1]);
     expect(getHoldUp(run).text).toMatch(
-      /^No progress: S1 restarted with an empty disk, and another server has garbage-collected/,
+      /^No progress: S1 restarted with an empty disk, and another server has (forgotten|cleared)/,
     );
   });
 });

@@ -1,7 +1,7 @@
-import { getProtocol } from '#protocols/registry/protocols';
 import { type Address, formatAddress } from '#simulator/address';
 import type { Snapshot } from '../../scenario/run.ts';
 import { findLostSlot } from '../../snapshot/missingSlots.ts';
+import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
 
 /**
  * Returns text saying that a server cannot catch up, because the others have garbage-collected a
@@ -10,6 +10,6 @@ import { findLostSlot } from '../../snapshot/missingSlots.ts';
 export function describeLostSlot(snapshot: Snapshot, server: Address): string | null {
   const slot = findLostSlot(snapshot, server);
   if (slot === null) return null;
-  const { slotName } = getProtocol(snapshot.protocol);
-  return `${formatAddress(server)} cannot catch up: the others have garbage-collected ${slotName} ${slot}`;
+  const { position, forgotten } = getProtocolLabels(snapshot.protocol);
+  return `${formatAddress(server)} cannot catch up: the others have ${forgotten} ${position} ${slot}`;
 }

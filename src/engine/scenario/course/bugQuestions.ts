@@ -37,7 +37,7 @@ const CONDITIONS: Readonly<Record<string, string>> = {
   'min-without-plus-one': 'Min were off by one',
   'most-votes-wins': 'the most frequent value won',
   'no-back-off': 'proposers never waited longer to retry',
-  'no-clear-bound': 'garbage-collected slots looked like holes',
+  'no-clear-bound': 'cleared slots looked like holes',
   'no-promise-check': 'an acceptor ignored its promise',
   'no-retransmission': 'accepts were never resent',
   'no-scout-for-new-acceptors': 'a leader sent no scout to new acceptors',

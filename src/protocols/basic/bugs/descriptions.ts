@@ -72,15 +72,15 @@ export const BASIC_BUG_DESCRIPTIONS: BugDescriptions = {
   'min-over-heard':
     'Min follows the lowest Done among the servers that have reported one. A correct server treats a silent server as done with nothing, because that server may still need the others’ records to catch up.',
   'done-starts-at-0':
-    'The table of Done values starts at 0, so instance 0 is garbage-collected before it exists. A correct server starts it at “none”, because a Done of 0 says that a server no longer needs instance 0.',
+    'The table of Done values starts at 0, so instance 0 is forgotten before it exists. A correct server starts it at “none”, because a Done of 0 says that a server no longer needs instance 0.',
   'min-without-plus-one':
     'Min is the lowest Done, so one extra instance always stays in memory. The correct Min is the lowest Done plus one, because every server has finished with that instance too.',
   'done-not-monotone':
     'The most recent Done value wins, so Min can decrease. A correct server keeps the highest, because an instance that has been discarded cannot be brought back.',
   'old-messages-resurrect':
-    'A message about a garbage-collected instance creates a new record for it. A correct handler first compares the instance with Min, because a new record has none of the old promises and votes.',
+    'A message about a forgotten instance creates a new record for it. A correct handler first compares the instance with Min, because a new record has none of the old promises and votes.',
   'max-from-live-records':
-    'Max is the highest record in memory, so it drops when records are garbage-collected. A correct server remembers the highest instance it has ever seen, because the application would otherwise take a used instance for a free one.',
+    'Max is the highest record in memory, so it drops when records are forgotten. A correct server remembers the highest instance it has ever seen, because the application would otherwise take a used instance for a free one.',
   'serial-instances':
     'A proposer waits until all lower instances are decided. In Paxos, instances may be decided in any order, because one without a proposer would otherwise block all later ones.',
   'done-only-in-decided':

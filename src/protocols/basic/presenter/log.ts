@@ -9,7 +9,7 @@ const getMarkers = ({ position: slot }: ProtocolLabels): readonly LogMarker[] =>
     of: 'firstKept',
     name: 'Min',
     label: 'Min',
-    title: `Min is one more than the lowest Done that this server has heard. It has garbage-collected every ${slot} below.`,
+    title: `Min is one more than the lowest Done that this server has heard. It has forgotten every ${slot} below.`,
   },
   {
     of: 'lastHeard',

@@ -14,13 +14,13 @@ export const MULTI_BUG_DESCRIPTIONS: BugDescriptions = {
   'made-up-filler':
     'A new leader fills a slot that has no reported value with “nil”, which no client sent. It must propose a no-op, because any other command could do something that no client asked for.',
   'no-clear-bound':
-    'A new leader looks for holes starting at slot 1. It must start after the applied and garbage-collected slots, because they look empty but already have a chosen value.',
+    'A new leader looks for holes starting at slot 1. It must start after the applied and cleared slots, because they look empty but already have a chosen value.',
   'slot-in-not-moved':
     'A new leader puts its next command in the first unapplied slot, although it has already proposed a value there. It must start after all recovered slots, because a ballot has only one value per slot.',
   'clear-at-majority':
-    'A leader garbage-collects what a majority has applied. It must wait for all servers, because one that returns later cannot learn a garbage-collected slot.',
+    'A leader clears what a majority has applied. It must wait for all servers, because one that returns later cannot learn a cleared slot.',
   'min-over-answers':
-    'A leader garbage-collects what all responding servers have applied. It must treat a server that has not replied as having applied nothing, because that server could never learn a garbage-collected slot.',
+    'A leader clears what all responding servers have applied. It must treat a server that has not replied as having applied nothing, because that server could never learn a cleared slot.',
   'announces-over-holes':
     'A leader announces that everything up to its last decided slot is decided. It must stop before the first hole, because followers treat their accepted values up to that slot as decided.',
   'no-retransmission':
@@ -38,7 +38,7 @@ export const MULTI_BUG_DESCRIPTIONS: BugDescriptions = {
   'same-ballots':
     'An acceptor treats 1.S1 and 1.S3 as the same ballot. It must compare the server too, or two leaders share one ballot.',
   'resurrect-cleared':
-    'A server stores a late P2A or decision for a garbage-collected slot. It must ignore it, because every server has applied that slot and none remembers what was chosen.',
+    'A server stores a late P2A or decision for a cleared slot. It must ignore it, because every server has applied that slot and none remembers what was chosen.',
   'amnesia-np':
     'After a restart, an acceptor has its accepted values but no promise. It must write the promise to disk before replying, because the new leader relies on it to reject every lower ballot.',
   'amnesia-vote':

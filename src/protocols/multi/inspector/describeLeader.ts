@@ -110,10 +110,10 @@ function describeReplies(
 }
 
 function describeGarbageCollection(lowestApplied: number | null): string {
-  if (lowestApplied === null) return 'Only a leader announces what may be garbage-collected.';
+  if (lowestApplied === null) return 'Only a leader announces what may be cleared.';
   return lowestApplied === 0
-    ? 'Nothing may be garbage-collected: a server has reported no progress.'
-    : `May be garbage-collected: up to slot ${lowestApplied}, the minimum.`;
+    ? 'Nothing may be cleared: a server has reported no progress.'
+    : `May be cleared: up to slot ${lowestApplied}, the minimum.`;
 }
 
 function getPromiseCell(report: SlotReport, terms: Vocabulary): TableCell {

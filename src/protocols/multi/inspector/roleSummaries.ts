@@ -43,7 +43,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
       'ignore the vote': 'the vote is of no use',
       HEARTBEAT_DUE: 'a heartbeat is due',
       HEARTBEAT_REPLY: 'a follower answered',
-      CLEAR: 'old slots can be forgotten',
+      CLEAR: 'old slots can be cleared',
     },
   },
   acceptor: LOG_ACCEPTOR_SUMMARY,
@@ -55,7 +55,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
     },
     routineReasons: {
       'is already known': 'it learned nothing new',
-      CLEAR: 'old slots can be forgotten',
+      CLEAR: 'old slots can be cleared',
     },
   },
 };

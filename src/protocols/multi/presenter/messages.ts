@@ -129,7 +129,7 @@ function getFieldsWithoutLog(
               decided,
               formatCourseSlotMap(getSlotEntries(message.decided), currentSlot, formatShortEntry),
             ],
-            ['garbage-collected up to', upTo(message.cleared)],
+            ['cleared up to', upTo(message.cleared)],
           ];
     case 'p2a':
       return [
@@ -145,7 +145,7 @@ function getFieldsWithoutLog(
     case 'heartbeat':
       return [
         [`${decided} up to`, upTo(message.decidedUpTo)],
-        ['garbage-collected up to', upTo(message.cleared)],
+        ['cleared up to', upTo(message.cleared)],
       ];
     case 'heartbeat-reply':
       return [

@@ -37,8 +37,8 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
       'ping it once more': 'its rival missed a ping',
       DONE: 'told of a decision',
       'adopted already': 'it has a majority already',
-      'slot is cleared': 'the slot is forgotten',
-      CLEAR: 'old slots can be forgotten',
+      'slot is cleared': 'the slot is cleared',
+      CLEAR: 'old slots can be cleared',
     },
   },
   scout: {
@@ -64,7 +64,7 @@ export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
       'report preempted': 'it saw a higher ballot',
       'send it the P1A': 'a server has not promised',
       DECIDED: 'the slot is already decided',
-      'slot is cleared': 'the slot is forgotten',
+      'slot is cleared': 'the slot is cleared',
     },
     routineReasons: {
       'count the vote': 'too few votes so far',

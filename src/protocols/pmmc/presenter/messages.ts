@@ -100,7 +100,7 @@ export function getMessageFields(
       return [['value', formatShortEntry(message.value)]];
     case 'p2b':
       if (message.cleared !== undefined)
-        return [['answer', `no: garbage-collected up to slot ${message.cleared}`]];
+        return [['answer', `no: cleared up to slot ${message.cleared}`]];
       return [
         ['answer', message.accepted ? accepted : `no: not ${accepted}`],
         [promised, formatBallot(message.promised)],

@@ -113,12 +113,12 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
     ],
   ],
   'acceptor.passOverCleared': singlePhraseClaim(
-    '{me}’s acceptor ignores an accept for slot {slot}: everything up to slot {last} is garbage-collected.',
+    '{me}’s acceptor ignores an accept for slot {slot}: everything up to slot {last} is cleared.',
     (seen, { slot, last }) =>
       slot <= last && getServerAfter(seen).acceptor?.context.cleared === last,
   ),
   'acceptor.refuseCleared': singlePhraseClaim(
-    '{me}’s acceptor rejects an accept for slot {slot}: everything up to slot {last} is decided and garbage-collected.',
+    '{me}’s acceptor rejects an accept for slot {slot}: everything up to slot {last} is decided and cleared.',
     (seen, { slot, last }) =>
       slot <= last &&
       getServerAfter(seen).acceptor?.context.cleared === last &&
@@ -127,7 +127,7 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
   'acceptor.clearLog': [
     [
       [
-        '{me} garbage-collects the proposals and accepted values of ',
+        '{me} clears the proposals and accepted values of ',
         (seen) => !!(getServerAfter(seen).acceptor ?? getServerAfter(seen).leader),
       ],
     ],

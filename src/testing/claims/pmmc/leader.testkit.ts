@@ -115,7 +115,7 @@ export const LEADER_CLAIMS: RoleClaims<'leader'> = {
     ),
     [
       [
-        ': everything up to slot {last} is garbage-collected, and other replicas know it.',
+        ': everything up to slot {last} is cleared, and other replicas know it.',
         (seen, { last }) =>
           leaderOf(seen)?.cleared === last &&
           seen.servers.some((one) => getSlotOut(seen, one) > last),

@@ -65,7 +65,7 @@ describe('a message of Multi-Paxos', () => {
       ['answer', 'promised, for every slot'],
       ['accepted', '{2 → (B, 1.S2)}'],
       ['decided', '{}'],
-      ['garbage-collected up to', 'nothing'],
+      ['cleared up to', 'nothing'],
     ]);
     const promised = { round: 4, server: 1 };
     expect(factsOf({ kind: 'p1b', ballot, promised, ...report }).slice(1)).toEqual([
@@ -95,7 +95,7 @@ describe('a message of Multi-Paxos', () => {
     const slide = { ballot, decidedUpTo: 4, beat: 1 };
     expect(factsOf({ kind: 'heartbeat', cleared: 3, ...slide }).slice(1)).toEqual([
       ['decided up to', 'slot 4'],
-      ['garbage-collected up to', 'slot 3'],
+      ['cleared up to', 'slot 3'],
     ]);
     expect(
       factsOf({ kind: 'heartbeat-reply', promised: null, executed: 0, ...slide }).slice(1),

@@ -22,7 +22,7 @@ const TRIGGERS: Readonly<Record<string, string>> = {
   REQUEST: 'a request arrived',
   PROPOSE: 'asked to propose a value',
   BEGIN: 'it was started',
-  CLEAR: 'told to forget old slots',
+  CLEAR: 'told to clear old slots',
   SEEN: 'it heard from a server',
   PRE_VOTE: 'asked if it hears a leader',
   PRE_VOTE_REPLY: 'its pre-vote was answered',

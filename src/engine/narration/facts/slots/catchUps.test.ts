@@ -77,7 +77,9 @@ describe.each(PROTOCOL_NAMES)('a catch-up in %s', (protocol) => {
     (count) => {
       const run = missRequests({ protocol }, { type: 'crash', node: 3 }, count);
       run.act({ type: 'restart', node: 3 });
-      expect(listCaptions(run).slice(0, -1).join()).not.toContain('garbage-collect');
+      expect(listCaptions(run).slice(0, -1).join()).not.toMatch(
+        anyOf(says.garbageCollects(), says.severalCollect()),
+      );
       expectTrueOutcome(run, startsWith(says.caughtUp({ server: 'S3' })));
       expect(run.caption()).not.toContain('adopt');
     },

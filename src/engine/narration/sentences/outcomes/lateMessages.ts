@@ -19,6 +19,7 @@ import { NO_OP } from '#protocols/shared/value';
 import { formatAddress } from '#simulator/address';
 import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace.ts';
 import { getLogProgress } from '../../../snapshot/logMarkers.ts';
+import { getProtocolLabels } from '../../../snapshot/protocolLabels.ts';
 import { getServerView } from '../../../snapshot/serverView.ts';
 import { findReply } from '../../facts/ballots/contest.ts';
 import { listReleased } from '../../facts/ballots/delayedMessages.ts';
@@ -71,7 +72,8 @@ export function describeLateAccepts(scope: OutcomeScope): Sentence {
 }
 
 function explainRejection(scope: OutcomeScope, accept: TracedMessage): string | null {
-  if (wasForgotten(scope, accept)) return 'which was already garbage-collected';
+  if (wasForgotten(scope, accept))
+    return `which was already ${getProtocolLabels(scope.snapshot.protocol).forgotten}`;
   const { higherBallot } = describeMessage((findReply(scope, accept) as TracedMessage).message);
   if (compareBallots(higherBallot, getMessageBallot(accept.message)) <= 0) return null;
   const promised = `having promised ${formatBallot(higherBallot)}`;

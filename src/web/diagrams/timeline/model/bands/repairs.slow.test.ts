@@ -46,7 +46,7 @@ test.each([2, 3])(
     run.act({ type: 'crash', node: 3, storage: 'lost' });
     run.act({ type: 'restart', node: 3 });
     put(run, 1);
-    expect(run.caption()).toMatch(/^S3 cannot catch up: the others have garbage-collected/);
+    expect(run.caption()).toMatch(/^S3 cannot catch up: the others have (forgotten|cleared)/);
   },
 );
 
