@@ -73,8 +73,8 @@ export const WORDINGS = {
 
   // Garbage collection.
   minMoves: 'Min moves[ to {min}]',
-  garbageCollects: 'clears up to {place}',
-  severalCollect: '[{servers} ]clear up to {place}',
+  garbageCollects: 'clears up to[ {place}]',
+  severalCollect: '[{servers} ]clear up to[ {place}]',
   holdsUpCollection: '[{server} is ]holding up garbage collection',
   cannotBeForgotten: 'cannot be forgotten without {server}',
   forgottenByAll: 'all servers have forgotten {slots}',
