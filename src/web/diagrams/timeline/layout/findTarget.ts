@@ -30,19 +30,22 @@ export function getBandTarget({ band, isOpen }: PlacedBand): TimelineTarget | nu
 
 /**
  * Returns the click target under the pointer in the timeline, or null. In order of priority, this
- * is a column, a round's title, the message whose label is under the pointer, the nearest arrow, or
+ * is a column, a round's title, the middle of a gap on a lane, the message whose label is under the pointer, the nearest arrow, or
  * a server's or client's lane.
  */
 export function findTarget(
-  { labels, arrows, lanes, model, columns, bands, findStepAt }: TimelineLayout,
+  layout: TimelineLayout,
   pointer: Pointer,
   isClickable: (id: number) => boolean,
 ): TimelineTarget | null {
+  const { labels, arrows, lanes, model, columns, bands, findStepAt } = layout;
   const { x, y, reach } = pointer;
   const inColumn = columns && findColumnTarget(columns, pointer);
   if (inColumn) return inColumn;
   const titled = bands.find(({ title }) => boxesOverlap(title.box, { x, y, width: 0, height: 0 }));
   if (titled) return getBandTarget(titled);
+  const gap = findGapOnLane(layout, pointer);
+  if (gap) return gap;
   const label = labels.findLast(({ box }) => boxesOverlap(box, { x, y, width: 0, height: 0 }));
   const named = label?.request.arrow?.id;
   // The label of an earlier loss may overlap a message in flight, which the user more likely means.
@@ -68,6 +71,35 @@ export function findTarget(
   const lane = model.lanes.find(({ id }) => Math.abs(lanes.yOf(id) - y) <= reach);
   if (!lane || x < 0) return null;
   return { kind: 'lane', lane: lane.id, step: findStepAt(x) ?? model.firstStep - 1 };
+}
+
+/** How close the pointer has to be to a lane to hit the gap between two events, in em. */
+const ON_LANE = 0.25;
+/** How far the middle of such a gap extends to each side: in em, but at most a share of the gap. */
+const MIDDLE = { reach: 0.4, share: 0.3 };
+
+/**
+ * Returns the moment on a lane if the pointer is in the middle of the gap between two of the lane's
+ * events. The arrows on both sides reach across a narrow gap, so without this rule the user could
+ * not crash the server there. It applies only in event order, in a timeline with bands.
+ */
+function findGapOnLane(
+  { arrows, lanes, model, findStepAt }: TimelineLayout,
+  { x, y }: Point,
+): TimelineTarget | null {
+  const lane = model.lanes.find(({ id }) => Math.abs(lanes.yOf(id) - y) <= ON_LANE);
+  if (!lane || !model.story) return null;
+  const events = arrows.flatMap(({ arrow, x1, x2 }) => [
+    ...(arrow.from === lane.id ? [x1] : []),
+    ...(arrow.to === lane.id && arrow.status === 'delivered' ? [x2] : []),
+  ]);
+  const before = Math.max(...events.filter((one) => one <= x));
+  const after = Math.min(...events.filter((one) => one > x));
+  const step = findStepAt(x);
+  if (after - before === Infinity || step === null) return null;
+  const reach = Math.min(MIDDLE.reach, MIDDLE.share * (after - before));
+  const isInMiddle = Math.abs(x - (before + after) / 2) <= reach;
+  return isInMiddle ? { kind: 'lane', lane: lane.id, step } : null;
 }
 
 /** How close a tap has to be to a lane (a server's horizontal line) to hit it, in em. */
