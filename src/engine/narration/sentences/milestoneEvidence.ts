@@ -12,6 +12,7 @@ import { getMessageFateAt } from '../../history/runTrace.ts';
 import { listSentBetween } from '../../history/traceQueries.ts';
 import { getNotableKind, isRunning } from '../../history/visibleChanges.ts';
 import { getMessageSlot } from '../../snapshot/messageTitles.ts';
+import { findTakeover } from '../facts/ballots/adoptionFacts.ts';
 import {
   type Citation,
   citeCopies,
@@ -98,7 +99,7 @@ function citePart(part: MilestonePart, source: RunSource): readonly Citation[] {
       return [...citeReport(part, source), ...citeSent(part)];
     case 'elected': {
       const report = citeReport(part, source);
-      return report.length > 0 ? report : citeMessage(arrived);
+      return [...(report.length > 0 ? report : citeMessage(arrived)), ...citeTakeover(part)];
     }
     case 'rejected':
       return citeRejection(part);
@@ -131,6 +132,18 @@ function citeSent({ step, sent }: MilestonePart): readonly Citation[] {
     .filter(({ message }) => message.kind === sent.message.kind)
     .filter(({ message }) => getMessageSlot(message) === getMessageSlot(sent.message));
   return citeCopies(prefer(copies, ({ to }) => isClerk(to) || isRunning(step.after.world, to)));
+}
+
+/**
+ * Returns a caption's reference to the accepts with which a new leader adopts votes and fills holes.
+ * They are sent together, and share one label that names each slot.
+ */
+function citeTakeover({ step }: MilestonePart): readonly Citation[] {
+  if (!findTakeover(step.outcome)) return [];
+  const accepts = step.outcome.posted
+    .map(({ wire }) => wire)
+    .filter(({ message }) => getMessageCategory(message) === 'accept');
+  return citeCopies(prefer(accepts, ({ to }) => isRunning(step.after.world, to)));
 }
 
 /**

@@ -33,11 +33,16 @@ export function selectLabelledArrows(
   // Of two copies with the same reach, the lower one also has room below its end.
   const getDepth = ({ to, focus, category }: TimelineArrow) =>
     focus === undefined && category === 'accept' ? to : 0;
+  // A new leader's accepts for several slots can share a label only on their way to one receiver.
+  const citedAccepts = arrows.filter((one) => isInBand && one.isCited && one.category === 'accept');
+  const joinsCited = ({ to, sent }: TimelineArrow) =>
+    Number(citedAccepts.some((one) => one.to === to && one.sent.step === sent.step));
   const ordered = arrows
     .filter(({ focus }) => focus !== 'past')
     .sort(
       (a, b) =>
         Number(b.isCited === true) - Number(a.isCited === true) ||
+        joinsCited(b) - joinsCited(a) ||
         getRank(a) - getRank(b) ||
         getReach(b) - getReach(a) ||
         getDepth(b) - getDepth(a) ||

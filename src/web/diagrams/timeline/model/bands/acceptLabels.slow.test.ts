@@ -2,7 +2,7 @@ import { cross, range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { describeMessage } from '#protocols/registry/presenters';
-import { openRun } from '#testing/engine/narration/clicks.testkit';
+import { openRun, visitStops } from '#testing/engine/narration/clicks.testkit';
 import { createPicker } from '#testing/engine/randomFaults.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
 import { layOutSandboxTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
@@ -73,6 +73,34 @@ const countSlotsInLabels = ({ labels }) =>
     .filter(({ request }) => request.arrow?.category === 'accept')
     .flatMap(({ request }) => request.rows.flat())
     .filter(({ text }) => text.startsWith('in slot')).length;
+
+test.each(cross(['multi', 'pmmc'], [3, 5]))(
+  'each slot that a takeover’s caption names has a strong, labelled accept, in %s with %i servers',
+  (protocol, peers) => {
+    let checked = 0;
+    for (const seed of range(6)) {
+      const run = takeOver(protocol, peers, seed);
+      run.session.playback.showPhaseCaption();
+      visitStops(run, () => {
+        const named = [...run.caption().matchAll(/slot (\d+)/g)].map(([, slot]) => Number(slot));
+        const inFlight = listAccepts(run.state().snapshot.world.wires);
+        const isCounted = /elected.* \d slots/.test(run.caption());
+        const slots = isCounted ? [...new Set(inFlight.map(({ message }) => message.slot))] : named;
+        if (slots.length < 2 || !/adopt/.test(run.caption())) return;
+        const layout = layOutSandboxTimeline(run.session, PICTURE_BOXES['1280×720']);
+        const { messages } = run.state().trace;
+        const strong = layout.arrows
+          .filter(({ arrow }) => arrow.category === 'accept' && arrow.focus !== 'past')
+          .map(({ arrow }) => messages[arrow.id - 1].message.slot);
+        const labels = placeTokens(layout, null).labels.map(({ request }) => getText(request.rows));
+        expect(strong, run.caption()).toEqual(expect.arrayContaining(slots));
+        for (const slot of slots) expect(labels.join(), run.caption()).toContain(`slot ${slot}`);
+        checked++;
+      });
+    }
+    expect(checked).toBeGreaterThan(0);
+  },
+);
 
 test.each(sampleCases(cross(['multi', 'pmmc'], [3, 5])))(
   'a new leader’s accepts are labelled with their own slots, in %s with %i servers',
