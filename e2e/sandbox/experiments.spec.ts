@@ -227,6 +227,8 @@ for (const [experiment, ending, value] of [
 test('the timer that will start an election fills while nothing travels', async ({ page }) => {
   const user = await openSandbox(page, 'mouse', '&protocol=multi');
   await start(user, 'Crash the leader');
+  await user.playUntil(caption(user, 'hears no more heartbeats'));
+  await user.button('Show timers to scale').click();
   await user.playUntil(user.panel('Timeline').getByText('election timeout').first());
   const filling = page.locator('.timeline-timer-filling');
   const before = await filling.getAttribute('d');

@@ -38,6 +38,9 @@ test('the choice of axis survives a reload, and zooming keeps the bars', async (
   const bars = page.locator('.timeline-timers');
   await scope.button('Crash server S2').click();
   await scope.toEnd();
+  await expect(scope.narration).toContainText(says.tookOver());
+  await expect(bars).toHaveCount(0);
+  await scope.button('Show timers to scale').click();
   await expect(bars).toContainText('timed out after');
   const unzoomed = (await bars.textContent()) ?? '';
   await scope.panel('Timeline').hover();
@@ -47,12 +50,22 @@ test('the choice of axis survives a reload, and zooming keeps the bars', async (
   await expect(bars).not.toHaveText(unzoomed);
   await expect(bars).toContainText('timed out after');
 
-  await scope.button('Show in event order').click();
-  await expect(bars).toHaveCount(0);
   await scope.sessionKept();
   await page.reload();
+  await expect(bars).toContainText('timed out after');
+  await scope.button('Show in event order').click();
   await expect(scope.button('Show timers to scale')).toBeVisible();
   await expect(bars).toHaveCount(0);
+});
+
+test('in Present, the menu draws the timers to scale', async ({ page }) => {
+  const scope = await openSandbox(page, 'multi');
+  await scope.button('Crash server S2').click();
+  await scope.toEnd();
+  await scope.button('Present').click();
+  await expect(scope.button('Exit')).toBeVisible();
+  await scope.choose('Present', 'Show timers to scale');
+  await expect(page.locator('.timeline-timers')).toContainText('timed out after');
 });
 
 test('at rest, Play goes on through the heartbeats', async ({ page }) => {

@@ -44,7 +44,7 @@ export const TIMER_CLAIMS = {
     ms,
     other,
   ) => haveCampaigned(run, name) && isElectionTimeout(run, other) && Number(other) <= Number(ms),
-  'NODES timed out (?:almost together|together, after [\\d.]+\\sms)(?:, and the highe(?:r|st) ballot won)?':
+  'NODES timed out (?:almost together|together(?:, after [\\d.]+\\sms)?)(?:, and the highe(?:r|st) ballot won)?':
     haveCampaigned,
   [`NODE timed out after ${MS}, and its last timeout was ${MS}`]: (run, name, first, last) =>
     haveCampaigned(run, name) && first !== last,

@@ -16,10 +16,10 @@ export const RETRIES_IN_SLOT_2 = 'A client has to retry **a=x**, which goes to s
  */
 export function startElection(script: ScriptBuilder, candidate: PeerName, old: PeerName): void {
   const oldBallot = script.getPromisedBallot(candidate);
-  const { election, electionMax } = script.cluster.timers;
+  const { election } = script.cluster.timers;
   if (!election) timeOutFirst(script, candidate);
   const endsFirst = (whose: string): string =>
-    election ? `, and ${whose} timeout of ${election} to ${electionMax} ms ends first` : '';
+    election ? `, and ${whose} timeout ends first` : '';
   script.waitFor({ not: { promised: { peer: candidate, ballot: oldBallot } } });
   script.say(
     hasPings(script)

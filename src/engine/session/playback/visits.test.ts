@@ -57,7 +57,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
       const decisions = run.state().trace.slotEvents.filter(({ isFirst }) => isFirst);
       expect(decisions.length).toBeGreaterThan(6);
       for (const { slot, eventIndex: decidedAt } of decisions) {
-        visits.goToSlot(slot);
+        visits.goToMessages(slot);
         const state = run.state();
         const { eventIndex, snapshot, trace, lookBack, getCurrentSlot } = state;
         expect(eventIndex).toBeGreaterThanOrEqual(decidedAt);

@@ -32,8 +32,7 @@ export function WorkloadForm() {
   function send(workload: ClerkWorkload): string | null {
     const error = startWorkload(session, workload);
     // The requests of several clients overlap, which arrows cannot show clearly.
-    const needsColumns = workload.clerks.length > 1 && session.store.getState().picture === null;
-    if (error === null && needsColumns) session.choosePicture('instances');
+    if (error === null && workload.clerks.length > 1) session.suggestPicture('instances');
     return error;
   }
   return (

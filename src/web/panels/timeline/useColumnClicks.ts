@@ -27,7 +27,7 @@ export function useColumnClicks(
       const verb = canVisitSlot(store.getState(), slot) ? 'go to' : 'show the messages of';
       return {
         label: `${verb} ${position} ${slot}`,
-        perform: () => visits.goToSlot(slot, isDecision ? undefined : step),
+        perform: () => visits.goToMessages(slot, isDecision ? undefined : step),
       };
     }
     if (target.kind !== 'fold') return null;

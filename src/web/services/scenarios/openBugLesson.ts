@@ -10,5 +10,5 @@ export async function openBugLesson(session: PageSession, id: string): Promise<v
   await session.scenarios.openById(id);
   const { scenario, scenarioId } = session.store.getState();
   const hasContest = scenarioId === id && getExperimentPicture(scenario) === 'ballots';
-  if (hasContest) session.choosePicture('ballots');
+  if (hasContest) session.suggestPicture('ballots');
 }

@@ -28,6 +28,7 @@ function checkRun(seed: number): number {
   openNewRun(session, { peers: choose([3, 5]), preemption });
 
   function check(): void {
+    session.lookAt({ axis: 'time' });
     const model = buildScaledTimeline(session);
     clauses += checkTimerCaption(caption(), state(), model?.clock).length;
     const beats = model?.arrows.filter(({ category }) => category === 'heartbeat') ?? [];

@@ -1,12 +1,13 @@
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { NOTHING_WILL_CHANGE } from '#engine/session/playback/playback';
 import { openNewRun } from '#engine/session/sandbox/newRun';
-import { drawsTimers } from '#engine/session/state/lookBack';
+import { offersOtherAxis } from '#engine/session/state/lookBack';
 import { getLeaders } from '#engine/snapshot/requestOutlook';
 import { getFlaw, getTimeouts } from '#engine/snapshot/timeouts';
 import { boxesOverlap, segmentCrossesBox } from '#lib/geometry';
 import { keyedHash, randomIntBetween } from '#lib/random';
 import { microsToMs } from '#simulator/time';
+import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { testSeeds } from '#testing/engine/scenario/seeds.testkit';
 import { openTestSandbox } from '#testing/engine/session/sandbox.testkit';
 import { layOutSandboxTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
@@ -14,6 +15,7 @@ import { attachPlan, planTimeline } from '../../../panels/timeline/planTimeline.
 import { DEFAULT_SETTINGS, getTimelineOptions } from '../../../panels/timeline/timelineOptions.ts';
 import { layoutTimeline } from '../layout/layout.ts';
 import { placeTokens } from '../layout/placeTokens.ts';
+import { getText } from '../types/marks.ts';
 
 const MAX_PRESSES = 8;
 const MAX_FRAMES = 200;
@@ -77,6 +79,45 @@ function checkLayout(layout): void {
   }
 }
 
+test('beside a slow follower, the heartbeat that carries the decision is drawn', () => {
+  const run = openRun({ protocol: 'multi' });
+  run.act({ type: 'slow', nodes: [1] });
+  run.call();
+  run.rest();
+  const { trace } = run.state();
+  const learnedAt = trace.slotEvents.filter(({ kind }) => kind === 'decision');
+  const { arrows } = buildModel(run.session, 1);
+  const carriers = learnedAt.map(({ eventIndex }) =>
+    arrows.find(({ end }) => end.step === eventIndex),
+  );
+  expect(carriers.map((arrow) => arrow?.category)).toEqual(['accepted', 'heartbeat', 'heartbeat']);
+  expect(getText(carriers[1].lines)).toContain('decided ≤ 1');
+});
+
+test('a message to a server that is down is a stub, as in event order', () => {
+  const run = openRun({});
+  run.act({ type: 'crash', node: 2 });
+  run.call();
+  run.rest();
+  const { arrows, stubs } = buildModel(run.session, 1);
+  expect(arrows.filter(({ to }) => to === 2)).toEqual([]);
+  expect(stubs.map(({ category }) => category)).toEqual(
+    expect.arrayContaining(['prepare', 'accept']),
+  );
+});
+
+test('a timer that fired before the latest action still has its bar', () => {
+  const run = openRun({ protocol: 'multi' });
+  run.act({ type: 'crash', node: 2 });
+  run.rest();
+  run.act({ type: 'restart', node: 2 });
+  expect(offersOtherAxis(run.state())).toBe(true);
+  const { bars } = buildModel(run.session, 1).clock;
+  const [leader] = getLeaders(run.state().snapshot.world);
+  const bar = bars.findLast(({ lane, status }) => lane === leader && status === 'expired');
+  expect(bar.labels[0]).toMatch(/^timed out after/);
+});
+
 testSeeds('any timeouts give a safe run that ends, and true numbers', 30, (seed) => {
   const pick = (name: string, low: number, high: number): number =>
     randomIntBetween(keyedHash(seed, name), low, high);
@@ -95,7 +136,7 @@ testSeeds('any timeouts give a safe run that ends, and true numbers', 30, (seed)
     clerkRetry: pickMs('client'),
   };
   function check(): void {
-    if (!drawsTimers(state())) return;
+    session.lookAt({ axis: 'time' });
     const model = buildModel(session, 1);
     checkBars(session, model.clock.bars);
     checkCaption(state(), caption(), model.clock.bars);

@@ -10,8 +10,10 @@ import { findDuelEnd } from '#engine/narration/facts/duelEnd';
 import {
   getTimerStory,
   isCutShort,
+  listFiredInStory,
   listSubjects,
   listTimers,
+  MAX_EXPIRIES,
   type Timer,
 } from '#engine/narration/facts/timers';
 import { getTimeouts } from '#engine/snapshot/timeouts';
@@ -132,6 +134,9 @@ export function findTimersView(source: TimelineSource, showsHeartbeats: boolean)
     return { ...frameFrom(start, SLOW_REQUEST_DELAYS), subjects, firstStep, timedCall };
   }
   if (subjects.length > 0) return frame(subjects, 2);
+  const hasChangedTimeouts = trace.timeoutChanges.includes(firstStep);
+  const fired = showsHeartbeats || hasChangedTimeouts ? [] : listFiredInStory(source);
+  if (fired.length > 0) return frame(fired.slice(-MAX_EXPIRIES), 2);
   const checks = timers.filter(({ kind }) => kind === 'check');
   const request = trace.requests.findLast((one) => one.eventIndex <= eventIndex);
   if ((request?.eventIndex === firstStep && !showsHeartbeats) || checks.length === 0) {

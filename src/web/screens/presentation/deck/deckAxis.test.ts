@@ -8,7 +8,7 @@ import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { listRunStops } from './runStops.ts';
 
 testSeeds(
-  'a takeover’s slides stay to scale from its first timer to its new leader',
+  'a takeover’s slides all have the axis that the user chose',
   60,
   async (seed) => {
     const pick = createPicker(194, seed);
@@ -42,14 +42,13 @@ testSeeds(
     );
     act(put('during'), 40);
 
-    const slides = [...listRunStops(session)]
+    const isToScale = pick(2) === 1;
+    if (isToScale) session.lookAt({ axis: 'time' });
+    const axes = [...listRunStops(session)]
       .map(({ stop }) => stop.store.getState())
       .filter(({ eventIndex }) => eventIndex >= faultAt)
-      .map((slide) => {
-        const isLed = getLeaders(slide.snapshot.world).some((server) => server !== leader);
-        return drawsTimers(slide) ? 'scale' : isLed ? 'led' : 'leaderless';
-      });
-    expect(slides.join(' ')).toMatch(/^(leaderless )*(scale )+(led )*led$/);
+      .map(drawsTimers);
+    expect(new Set(axes)).toEqual(new Set([isToScale]));
   },
   1,
 );

@@ -1,0 +1,21 @@
+/*
+ * The user's own view is the one that the user chose last. It carries over from run to run, while
+ * the view in which an experiment, a file or a workload opens lasts only as long as that run.
+ */
+
+import type { PictureName } from '../../narration/facts/focus/pictures.ts';
+import type { Scenario } from '../../scenario/format/index.ts';
+import { isBeTheNetwork, isUnscripted } from '../../scenario/runKinds.ts';
+import { getAskedPicture } from './lookBack.ts';
+import type { SessionState } from './state.ts';
+
+/** Whether a run opens in the user's own view, because it has no view of its own. */
+export const opensInOwnPicture = (scenario: Scenario): boolean =>
+  isUnscripted(scenario) && !isBeTheNetwork(scenario) && !scenario.playback?.picture;
+
+/** Returns the user's own view, or null if it is the default. */
+export function getOwnPicture(state: SessionState): PictureName | null {
+  const { picture, isPictureSuggested, earlierPicture, scenario } = state;
+  if (picture === null) return opensInOwnPicture(scenario) ? null : earlierPicture;
+  return isPictureSuggested ? earlierPicture : getAskedPicture(state);
+}
