@@ -174,6 +174,8 @@ test('the main job can be done from the sidebar', { tag: '@ci' }, async ({ page 
   await user.send('Put', 'a=y ok');
   await expect(store(user, 'S3', 'a: x')).toBeVisible();
   const sum = (name) => user.panel('Log').getByRole('img', { name });
+  // The caption is not about Min, so the sum shows only on pointing.
+  await min(user, 'S2', '0').hover();
   await user.playUntil(sum(/last heard Done .*none for .*S3, so Min stays 0/));
   await control('Restart server S3').click();
   await user.playUntil(store(user, 'S3', 'a: y'));

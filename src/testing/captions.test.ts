@@ -108,6 +108,7 @@ const openFirstRound = (run) => {
 const RUNS = [
   [{}, put, finish, put, finish, crash(3), put, finish, crash(2), put, finish],
   [{}, crash(3), put, finish, put, finish, put, finish, restart(3), finish],
+  [{}, crash(3), ...range(6).flatMap(() => [put, finish]), restart(3), finish, put, finish],
   [{}, put, drop('accept'), finish, openFirstRound],
   [{}, put, drop('reply'), finish],
   [{}, put, stepUntil('prepare'), crash(1), finish],

@@ -2,6 +2,7 @@
 // catch-up, against the run's raw data.
 
 import { range } from 'd3-array';
+import { getLogProgress } from '#engine/snapshot/logMarkers';
 import { getSlotFacts } from '#protocols/api/historyVariables';
 import { getFirstRetainedSlot, getPromises, isLeading } from '#protocols/registry/serverQueries';
 import { compareBallots } from '#protocols/shared/ballot';
@@ -116,7 +117,27 @@ const CLUSTER_CLAIMS = {
   'try crashing a server or dropping a message': (run) => listUp(run).length > 0,
 };
 
+/** Whether `count` servers have applied a slot, and the server no longer holds its votes there. */
+function hasFreed(run, slot, server, count) {
+  const progress = run.world.nodes.map(({ address }) => getLogProgress(run, address));
+  const appliers = progress.filter(({ applied }) => applied >= Number(slot));
+  return appliers.length >= count && progress[server - 1].firstKept > Number(slot);
+}
+
+const SLOTS = '\\w+ (?:\\d+ (?:to|and) )?(\\d+)';
+
 const CLAIMS = [
+  ...[
+    `^Every server is done with ${SLOTS}, so S(\\d) has forgotten (?:it|them) and raised its Min$`,
+    `^Every server has applied ${SLOTS}, so S(\\d) has cleared (?:it|them) from its log$`,
+  ].map((pattern) => [
+    new RegExp(pattern),
+    (run, slot, server) => hasFreed(run, slot, server, run.world.nodes.length),
+  ]),
+  [
+    new RegExp(`^Enough replicas have applied ${SLOTS}, so S(\\d) has cleared its votes there$`),
+    (run, slot, server) => hasFreed(run, slot, server, run.world.nodes.length / 2),
+  ],
   ...SERVER_CLAIMS.map(([predicate, holds]) => [
     new RegExp(`^(S\\d(?:(?:, | and )S\\d)*) ${predicate}$`),
     (run, names, count) => toAddresses(names).every((server) => holds(run, server, count)),

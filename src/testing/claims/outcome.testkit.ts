@@ -773,17 +773,12 @@ const RECOVERY_CLAIMS = {
       listSlots(slots).every(
         (slot) => wasProposed(run, slot, 'no-op') && !holds(run, slot, 'no-op'),
       ),
-  'VALUE was chosen, and now that NODES HAS caught up, (?:all servers|NODES) HAS forgotten SLOTS': (
-    run,
-    value,
-    name,
-    names,
-    slots,
-  ) =>
-    hasFreedSlots(run, value, name, names, slots) &&
-    (names ? toAddresses(names) : listServers(run)).every(
-      (one) => getLogCell(run.snapshot, one, listSlots(slots).at(-1)).state === 'forgotten',
-    ),
+  'VALUE was chosen, and now that NODES HAS caught up, (?:all servers|NODES) HAS (?:forgotten|cleared) SLOTS':
+    (run, value, name, names, slots) =>
+      hasFreedSlots(run, value, name, names, slots) &&
+      (names ? toAddresses(names) : listServers(run)).every(
+        (one) => getLogCell(run.snapshot, one, listSlots(slots).at(-1)).state === 'forgotten',
+      ),
   'VALUE was chosen, and now that NODES HAS caught up, (?:all servers|NODES) HAS cleared the votes in SLOTS':
     hasFreedSlots,
   'NODES have caught up on the \\w+ that they missed': (run, names) =>
@@ -807,7 +802,7 @@ const RECOVERY_CLAIMS = {
     forAll(names, (one) => listSlots(slots).every((slot) => lacks(run, one, slot))),
   'NODES are still behind the othersWAITING': (run, names) =>
     forAll(names, (one) => lacksAny(run, one)),
-  'a majority still got VALUE chosen, but SLOTS cannot be forgotten without NODES': (
+  'a majority still got VALUE chosen, but SLOTS cannot be (?:forgotten|cleared) without NODES': (
     run,
     value,
     slots,
@@ -816,13 +811,7 @@ const RECOVERY_CLAIMS = {
     inOrder(chosen(run, value)) &&
     areAbsent(run, names) &&
     listServers(run).every((one) => getMin(run, one) <= listSlots(slots)[0]),
-  'NODES HAS forgotten SLOTS, but NODE has not heard that all are done, and keeps it': (
-    run,
-    names,
-    slot,
-    name,
-  ) => forAll(names, (one) => getMin(run, one) > slot) && getMin(run, toAddress(name)) <= slot,
-  'NODES HAS garbage-collected up to SLOTS': (run, names, slot) =>
+  'NODES HAS (?:forgotten|cleared) (?:everything|the votes) up to SLOTS': (run, names, slot) =>
     forAll(names, (one) => getMin(run, one) - 1 === Number(slot)),
 };
 

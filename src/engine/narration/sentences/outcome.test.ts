@@ -37,10 +37,17 @@ test('a crash in the minority is said to leave a majority, before a request and 
   run.act({ type: 'crash', node: 3 });
   run.rest();
   expect(close(run)).toBe(asText('S1 and S2 ', says.majorityReachable(), '.'));
+  // Garbage collection is mentioned only once more than five instances are held.
+  for (let held = 1; held <= 5; held++) {
+    run.call();
+    expect(close(run)).toBe(
+      asText('The votes of ', says.stillMajority({ servers: 'S1 and S2' }), ', so a=x was chosen.'),
+    );
+  }
   run.call();
   expect(close(run)).toBe(
     asText(
-      'A majority still got a=x chosen, but instance 0 ',
+      'A majority still got a=x chosen, but instances 0 to 5 ',
       says.cannotBeForgotten({ server: 'S3' }),
       '.',
     ),

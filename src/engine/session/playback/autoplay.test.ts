@@ -320,7 +320,7 @@ describe('the garbage collection that Multi-Paxos rests before', () => {
       anyOf(says.garbageCollects({ place: 'slot 2' }), says.severalCollect({ place: 'slot 2' })),
     );
     expect(session.playback.playOn()).toBe(true);
-    expect(playOut().at(-1).text).toContain('garbage-collect');
+    expect(playOut().at(-1).text).toContain('cleared everything up to slot 2');
     expect(getCellStates(state(), 2)).toEqual(CLEARED);
     expect(session.playback.playOn()).toBe(false);
   });

@@ -19,6 +19,8 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
     tags: ['slow'],
   }, () => {
     const { state, caption, playRequests } = openBusySandbox({ protocol }, 0.01);
+    // The first move of Min has a caption of its own.
+    playRequests(6);
     const shown = new Set<string>();
     const frameCount = playRequests(5, () =>
       shown.add(`${caption()} ${getCaptionSubject(state()).server}`),
@@ -49,12 +51,12 @@ describe.each(PROTOCOL_NAMES)('Keep sending in %s', (protocol) => {
   });
 
   test('Next phase takes a routine request as one stop, at its answer', () => {
-    const { session, caption, calls } = openBusySandbox({ protocol });
+    const { session, state, calls } = openBusySandbox({ protocol });
     for (const count of [1, 2, 3]) {
       expect(session.playback.nextPhase()).toBe(true);
       expect(calls().filter(({ returnedAt }) => returnedAt !== null)).toHaveLength(count);
       expect(calls()).toHaveLength(count);
-      expect(caption()).toMatch(startsWith(says.allServersUp(), '.'));
+      expect(state().captionTopic).toBe('routine');
     }
   });
 
@@ -188,11 +190,30 @@ test('a crash is told once, and the restart has its catch-up and then what that 
     'S3 restarts from its disk.',
     expect.stringMatching(wholeCaption(says.catchingUp({ server: 'S3', slots: '6 instances' }))),
     expect.stringMatching(
-      wholeCaption(says.caughtUp({ server: 'S3' }), /.* garbage-collected up to instance 8/),
+      wholeCaption(says.caughtUp({ server: 'S3' }), /.* forgotten everything up to instance 8/),
     ),
     expect.stringMatching(startsWith(says.allServersUp())),
   ]);
 });
+
+test.each([
+  ['basic', 'Every server is done with instance 0, so S1 has forgotten it and raised its Min.'],
+  ['multi', 'Every server has applied slot 1, so S2 has cleared it from its log.'],
+])(
+  'in %s, the first move of Min is explained once',
+  { tags: ['slow'] },
+  (protocol, explanation) => {
+    const usual = expect.stringMatching(startsWith(says.allServersUp(), '.'));
+    const { session, listCaptions, playRequests } = openBusySandbox({ protocol });
+    playRequests(1);
+    expect(listCaptions(7)).toEqual([usual, explanation, usual]);
+
+    // Min has moved before, as it may have in the steps that lead up to Keep sending.
+    session.playback.setKeepSending(false);
+    session.playback.setKeepSending(true);
+    expect(listCaptions(7).filter((text) => text.startsWith('Every server'))).toHaveLength(1);
+  },
+);
 
 test('the caption names a hole that the user’s proposal leaves', () => {
   const { act, listCaptions } = openBusySandbox();

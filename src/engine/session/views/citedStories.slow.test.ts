@@ -90,7 +90,7 @@ test('forgetting is told by the request that brings it about, in the story of th
   run.act(crash(3));
   put(run, ...'12345678');
   playAfter(run, restart(3));
-  expect(run.caption()).not.toContain('forg');
+  expect(run.caption()).not.toMatch(says.forgottenByAll({ slots: /.+/ }));
   put(run, 'z');
   expect(run.caption()).toMatch(says.forgottenByAll({ slots: 'instances 0 to 7' }));
   // On a laptop the log needs the width for what is forgotten.

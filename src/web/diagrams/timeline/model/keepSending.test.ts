@@ -59,7 +59,8 @@ describe.each(PROTOCOL_NAMES)('Messages under Keep sending in %s', (protocol) =>
     }, () => {
       function playTo(frameCount) {
         const sandbox = openBusySandbox({ protocol, clerks });
-        sandbox.playRequests(2);
+        // Playback slows down for the caption about the first move of Min.
+        sandbox.playRequests(6);
         sandbox.frames(frameCount);
         return sandbox;
       }
