@@ -60,6 +60,16 @@ export function checkLayouts(model, session) {
     );
     expect(overlaps).toEqual([]);
     expect(parts.filter(({ box }) => box.y < -0.02).map(({ name }) => name)).toEqual([]);
+    const onLines = texts.filter(
+      ({ kind, box }) =>
+        kind === 'stretch' &&
+        columns.some(
+          ({ column, x, top, bottom }) =>
+            column.line &&
+            boxesOverlap(box, { x, y: top, width: 0.01, height: bottom - top }, -0.02),
+        ),
+    );
+    deepStrictEqual(onLines, []);
     const footers = columns.flatMap((one) => one.texts).filter(({ kind }) => kind === 'footer');
     expect(footers.filter(({ box }) => box.x + box.width > layout.width + 0.02)).toEqual([]);
     for (const { mark, box } of marks.filter((one) => getMarkTarget(one.mark))) {
