@@ -15,6 +15,7 @@
 import { cross, least, sort } from 'd3-array';
 import { type Box, boxesOverlap, clamp, type Segment, segmentCrossesBox } from '#lib/geometry';
 import { getParts, getText, type Importance, type TimelineArrow } from '../../types/marks.ts';
+import type { TimelineModel } from '../../types/timelineModel.ts';
 import {
   getArrowSegment,
   getBoxDistance,
@@ -59,6 +60,8 @@ export interface Obstacles {
    * The extra work pays off only when the final positions are chosen.
    */
   readonly avoidsNeighbours?: boolean;
+  /** Whether a label is left out rather than cover an arrowhead, a cross or another message's arrow. */
+  readonly isStrict?: boolean;
   readonly width: number;
   readonly height: number;
 }
@@ -102,6 +105,7 @@ export function findPosition(
   const arrows = obstacles.arrows.filter(({ x1, x2 }) => x1 < right && x2 > left);
   const strong = arrows.filter(({ arrow }) => arrow.focus !== 'past');
   const past = arrows.filter(({ arrow }) => arrow.focus === 'past');
+  const isOwn = ({ id }: TimelineArrow): boolean => id === request.arrow?.id;
   // In a crowded timeline most candidates cover an arrow, so the neighbours are often not needed.
   let neighbours: Neighbours | undefined;
   for (let candidate = 0; candidate < candidates.length && toBeat > 0; candidate++) {
@@ -110,6 +114,7 @@ export function findPosition(
     if (box.y < 0 || box.y + box.height > obstacles.height) continue;
     if (overlapsAny(box, labels)) continue;
     if (obstacles.blocked?.some((other) => boxesOverlap(box, other))) continue;
+    if (obstacles.isStrict && coversMessage(box, arrows, obstacles.stubs, isOwn)) continue;
     const strongCost = sumCosts(request, box, strong, toBeat);
     if (strongCost >= toBeat) continue;
     const coversMarker = obstacles.markerXs?.some((x) => box.x < x && x < box.x + box.width);
@@ -135,6 +140,34 @@ export function findPosition(
   }
   return best;
 }
+
+/** The width of a phone's timeline is below this many em. */
+const PHONE_WIDTH = 28;
+const CROSS_SIZE = 0.6;
+
+/**
+ * Whether the labels of a live run must stay off the messages altogether. That is so on a phone,
+ * where a tap on such a label would act on another message than the one under the finger.
+ */
+export const needsClearLabels = ({ story }: TimelineModel, width: number): boolean =>
+  story !== undefined && width < PHONE_WIDTH;
+
+/** Whether a label covers an arrowhead, a cross, or the line of an arrow that it does not name. */
+export const coversMessage = (
+  box: Box,
+  arrows: readonly PlacedArrow[],
+  stubs: readonly Segment[] | undefined,
+  isOwn: (arrow: TimelineArrow) => boolean,
+): boolean =>
+  arrows.some((one) => coversTip(box, one) || (!isOwn(one.arrow) && segmentCrossesBox(one, box))) ||
+  (stubs ?? []).some(({ x2, y2 }) =>
+    boxesOverlap(box, {
+      x: x2 - CROSS_SIZE / 2,
+      y: y2 - CROSS_SIZE / 2,
+      width: CROSS_SIZE,
+      height: CROSS_SIZE,
+    }),
+  );
 
 /**
  * The x and y offsets, in em, to try as a last resort for the label of a message that the caption

@@ -6,13 +6,13 @@
  *   S1 ----\-------------/\----------------
  */
 
-import { cross, least, sum } from 'd3-array';
+import { cross, least, range, sum } from 'd3-array';
 import { type Box, boxesOverlap, clamp, segmentCrossesBox } from '#lib/geometry';
 import type { TimelineModel } from '../../types/timelineModel.ts';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry.ts';
 import type { StepScale } from '../labels/labelCandidates.ts';
 import { getLabelRequests } from '../labels/labelRequests.ts';
-import { placeArrow } from '../labels/placement.ts';
+import { coversMessage, needsClearLabels, placeArrow } from '../labels/placement.ts';
 import type { Extent, PhaseExtent } from './extents.ts';
 import { placeStub } from './placeStubs.ts';
 
@@ -35,6 +35,8 @@ interface Surroundings {
   readonly room: Extent;
   /** The boxes of the texts to avoid: the round's title, its brackets and its vote counts. */
   readonly texts: readonly Box[];
+  /** The arrows that are drawn now, which the finished round may lack. */
+  readonly drawn: TimelineModel['arrows'];
 }
 
 /** The greatest distance between a phase's heading and its lane, in em. */
@@ -45,6 +47,8 @@ const TEXT_DISTANCE = 0.4;
  * the heading that names it.
  */
 const SHIFTS = [0.35, -0.6, 1, -1.5, 1.8, 2.6, -2.5, -4];
+/** More offsets to try on a phone, where a heading must find a place that is clear of messages. */
+const FURTHER_SHIFTS = range(-6.2, 4.2, 0.3);
 
 /** The costs by which the possible places of a phase's heading are compared. */
 const COSTS = {
@@ -78,7 +82,7 @@ export function listHeadingTops(lane: number, lanes: LaneLayout): readonly [numb
 export function placeHeadings(
   round: TimelineModel,
   extents: readonly PhaseExtent[],
-  { lanes, xOf, room, texts }: Surroundings,
+  { lanes, xOf, room, texts, drawn }: Surroundings,
 ): readonly PlacedHeading[] {
   const arrows = round.arrows.map((arrow) => placeArrow(arrow, xOf, lanes));
   const stubs = (round.stubs ?? []).map((stub) => placeStub({ lanes, xOf }, stub));
@@ -89,14 +93,17 @@ export function placeHeadings(
     .flatMap(({ getCandidates }) => getCandidates(xOf).find(({ x }) => x >= room.x1) ?? []);
   // A band's title says what the proposer wants.
   const forms = HEADING_FORMS.slice(round.story ? 1 : 0);
-  const taken = [...texts];
+  const isStrict = needsClearLabels(round, room.x2);
+  const allArrows = isStrict ? [...arrows, ...drawn.map((one) => placeArrow(one, xOf, lanes))] : [];
+  const shifts = isStrict ? [...SHIFTS, ...FURTHER_SHIFTS] : SHIFTS;
 
-  function place({ phase, x1, sender }: PhaseExtent): PlacedHeading {
+  /** Returns the best place for a heading, or undefined if a phone has no clear one. */
+  function place({ phase, x1, sender }: PhaseExtent, taken: Box[]): PlacedHeading | undefined {
     if (phase.keepsLabels) return NO_HEADING;
     const sides = listHeadingTops(sender, lanes);
     const candidates = forms.flatMap((headingForm) => {
       const width = getLabelWidth(phase[headingForm]);
-      return cross(sides, SHIFTS, (y, shift) => {
+      return cross(sides, shifts, (y, shift) => {
         const x = clamp(x1 + shift, room.x1, room.x2 - width);
         return { headingForm, heading: { x, y, width, height: LINE_HEIGHT } };
       });
@@ -124,10 +131,21 @@ export function placeHeadings(
         COSTS.onText * count(taken)
       );
     }
-    const best = least(candidates, getCost) as PlacedHeading;
-    taken.push(best.heading);
+    const isClear = (one: PlacedHeading): boolean =>
+      !coversMessage(one.heading, allArrows, stubs, ({ id }) => phase.broadcastIds.includes(id)) &&
+      getCost(one) < COSTS.onText;
+    const best = least(isStrict ? candidates.filter(isClear) : candidates, getCost);
+    if (best) taken.push(best.heading);
     return best;
   }
-  // An accept's label is the longer one, and the prepare's can move left to make room for it.
-  return extents.toReversed().map(place).reverse();
+  function placeInOrder(ordered: readonly PhaseExtent[]): readonly (PlacedHeading | undefined)[] {
+    const taken = [...texts];
+    return ordered.map((extent) => place(extent, taken));
+  }
+  // An accept's label is the longer one, and the prepare's can usually move left to make room for
+  // it. If the request's arrow prevents that on a phone, the accept's label moves right instead.
+  const lastFirst = placeInOrder(extents.toReversed()).toReversed();
+  const orders = lastFirst.includes(undefined) ? [lastFirst, placeInOrder(extents)] : [lastFirst];
+  const best = least(orders, (headings) => headings.filter((one) => !one).length) ?? [];
+  return best.map((one) => one ?? NO_HEADING);
 }

@@ -232,7 +232,7 @@ export function placePhases(
   const tallies = placeTallies(forms, extents, current, room, rows.tallyY);
   if (!tallies) return NO_PHASES;
   const texts = [...(title ? [title] : []), ...brackets.map(getBracketBox), ...tallies.boxes];
-  const headings = placeHeadings(round, extents, { lanes, xOf, room, texts });
+  const headings = placeHeadings(round, extents, { lanes, xOf, room, texts, drawn: model.arrows });
   const phases = extents.flatMap((extent, i) => {
     const phase = model.phases?.find(({ key }) => key === extent.phase.key);
     if (!phase) return [];
