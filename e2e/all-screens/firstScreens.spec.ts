@@ -58,15 +58,18 @@ async function expectPhases(page: Page, phases = PHASES): Promise<void> {
 /** Each of the three servers must show its Done and this entry of its store, and its Min once something is forgotten. */
 async function expectLogFields(page: Page, entry: string, hasForgotten = false): Promise<void> {
   const [key, value] = entry.split(': ');
-  expect.soft(await readTexts(page, '.log-head')).toEqual(expect.arrayContaining(['Store', key]));
-  // Min is under each row, or once above the log. On a phone it has a column of its own.
+  // On a phone, each store is a line under its row, which has the key beside the value.
+  const hasLines = (await page.locator('.log-field[data-form="line"]').count()) > 0;
+  if (!hasLines)
+    expect.soft(await readTexts(page, '.log-head')).toEqual(expect.arrayContaining(['Store', key]));
+  // Min is under each row, in a column of its own, or once above the log.
   const log = page.locator('.log');
   const min = log.getByText(/^Min \d/).or(log.locator('[data-field="min"] b').getByText(/^\d+$/));
   if (hasForgotten) await expect.soft(min.first()).toBeVisible();
   expect.soft(await readTexts(page, '[data-field="done"] b')).toHaveLength(3);
   await expect.soft(page.locator('.log-server .log-notch')).toHaveCount(hasForgotten ? 3 : 0);
   const values = await readTexts(page, '[data-field="store"] b');
-  expect.soft(values.filter((text) => text === value)).toHaveLength(3);
+  expect.soft(values.filter((text) => text === (hasLines ? entry : value))).toHaveLength(3);
 }
 
 async function getBoxes(locators: readonly Locator[]): Promise<unknown[]> {
@@ -493,7 +496,8 @@ for (const width of [1280, 390])
     await put(scope, 'a');
     for (const key of ['b', 'a']) {
       await put(scope, key);
-      await expect(page.locator('.log-subheadings > span')).toHaveText(['a', 'b']);
+      const entries = page.locator('[data-field="store"][data-server="1"] > b');
+      await expect(entries).toHaveText([/^a: /, /^b: /]);
     }
   });
 

@@ -116,7 +116,7 @@ test('the log’s title and Min’s sum are translated, apart from their names',
     await scope.button('Put').click();
     await scope.toEnd();
   }
-  await expect(page.locator('.log-sum')).toContainText('S1’s Done table');
+  await expect(page.locator('.log-sum')).toContainText('S1 last heard');
   const translatable = await page.locator('.log-header').evaluate((header) => {
     const walker = document.createTreeWalker(header, NodeFilter.SHOW_TEXT);
     let text = '';
@@ -124,7 +124,7 @@ test('the log’s title and Min’s sum are translated, apart from their names',
       if (walker.currentNode.parentElement.translate) text += walker.currentNode.textContent;
     return text;
   });
-  expect(translatable).toMatch(/Log by instance.*table.*lowest/);
+  expect(translatable).toMatch(/Log by instance.*last heard.*lowest/);
   expect(translatable).not.toMatch(/S\d|Done|Min/);
 });
 

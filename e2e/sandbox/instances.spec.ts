@@ -80,7 +80,7 @@ test('Instances shows a crash, a hole, its no-op, a restart and Min, and a colum
       ].map((pattern) => expect.stringMatching(pattern)),
     );
   await expect(page.locator('.column-text[data-kind="stretch"]')).toHaveText(['hole in 1']);
-  await expect(page.locator('.column-notes')).toContainText(/Min0.*waits for S1.*4/);
+  await expect(page.locator('.column-notes')).toContainText(/Min0.*waits for S1.*moves to \d/);
   await page.clock.resume();
   expect((await axe(page).analyze()).violations).toEqual([]);
   await sandbox.stopClock();

@@ -179,3 +179,43 @@ test('a store’s value has its entry’s colour, not that of the field’s rema
   const color = await entry.evaluate((one) => getComputedStyle(one).color);
   await expect(entry.getByText('x', { exact: true })).toHaveCSS('color', color);
 });
+
+test('words are listed, a stale store keeps its text, and the keyboard shows all stores', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  const service = new KeyValue(scope);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('./#view=sandbox');
+  async function put(key: string, value: string): Promise<void> {
+    await service.panel.getByRole('textbox', { name: 'Key' }).fill(key);
+    await service.panel.getByRole('textbox', { name: 'Value' }).fill(value);
+    await scope.button('Put').click();
+    await scope.toEnd();
+  }
+  await put('city', 'amsterdam');
+  await scope.button('Crash server S3').click();
+  await put('city', 'rotterdam');
+  await put('name', 'alice');
+  await expect(service.replica('S1').getByText('rotterdam')).toBeVisible();
+  await expect(service.replica('S3')).toHaveText('city: amsterdam');
+  await expect(service.replica('S3')).toHaveAccessibleDescription(
+    'S3 is behind S1: city is old, and name is missing.',
+  );
+
+  for (const key of ['email', 'phone', 'street']) await put(key, 'unknown');
+  await scope.button('Show all 5 keys').press('Enter');
+  const stores = page.getByRole('dialog', { name: 'All stores' });
+  const city = stores.getByRole('row', { name: /^city/ }).getByRole('cell');
+  await expect(city).toHaveText(['rotterdam', 'rotterdam', 'amsterdam (old)']);
+  await page.keyboard.press('Escape');
+  await expect(scope.button('Show all 5 keys')).toBeFocused();
+
+  for (const screen of ['Details', 'Present']) {
+    await scope.button(screen).click();
+    await service.replica('S2').press('Enter');
+    await expect(stores.getByRole('rowheader')).toHaveCount(5);
+    await page.keyboard.press('Escape');
+    await expect(stores).toBeHidden();
+  }
+});

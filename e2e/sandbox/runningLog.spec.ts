@@ -131,9 +131,8 @@ test.describe('at rest', () => {
         [1460, 650, protocol === 'multi' ? 5 : 6],
         [1920, 1080, { basic: 6, multi: 5, pmmc: 3 }[protocol]],
         [1024, 768, protocol === 'pmmc' ? 2 : 3],
-        // On a phone, each server's Min has a column. In Multi-Paxos, its heading is so wide that
-        // it takes the second cell's place. In PMMC, a second cell would leave the chips too little.
-        [390, 664, protocol === 'basic' ? 2 : 1],
+        // On a phone, the store is under the cells. PMMC's other slots are chips.
+        [390, 664, protocol === 'pmmc' ? 1 : 3],
       ]) {
         await page.setViewportSize({ width, height });
         await expect(async () => {

@@ -11,8 +11,9 @@ import type { PmmcTypes } from './types.ts';
  */
 const FIRST_VOTE = {
   label: 'Votes from',
+  briefLabel: 'From',
   clause: 'it keeps its votes from slot',
-  title: 'Votes from: this acceptor has dropped its votes in every earlier slot',
+  title: 'Votes from: this acceptor has cleared its votes in every earlier slot',
 };
 
 export const logPresenter: LogPresenter<PmmcTypes> = {

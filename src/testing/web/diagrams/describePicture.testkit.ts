@@ -122,12 +122,13 @@ export function describeLog(picture) {
 function describeSum({ model: { minSum }, sumForm }) {
   if (!sumForm) return [];
   const terms = minSum.terms.map((term) => `${term.server}: ${formatDone(term)}`);
-  const result = `${minSum.minName} ${sumForm.formula} ${minSum.min}${sumForm.ending}`;
+  const result = `${sumForm.owner}${minSum.minName} ${sumForm.formula} ${minSum.min}${sumForm.ending}`;
   return [`sum: ${sumForm.lead} ${terms.join(', ')} / ${result}`];
 }
 
-function describeRow({ model, cells, strips, labels, layout }, index) {
-  const { name, values } = model.rows[index];
+function describeRow({ model, cells, strips, labels, layout, values: fitted }, index) {
+  const { name } = model.rows[index];
+  const values = fitted[index];
   const fields = layout.fields.map(({ id, heading }) => {
     const entries = values[model.fields.findIndex((field) => field.id === id)]?.entries ?? [];
     const filled = entries.filter(({ text }) => text !== '');

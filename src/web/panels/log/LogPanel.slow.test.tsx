@@ -382,10 +382,10 @@ describe('without Details', () => {
     expect(slots(page)).toEqual(expect.arrayContaining([1, visible]));
   });
 
-  test('a note says why a bare value leaves the store empty', async () => {
+  test('a log of bare values has no store, and one with a request has', async () => {
     const bare = await renderAtEnd(cluster, decide(0));
-    expect(bare.page.textContent).toMatch(/is not a Put or an Append|Only Put and Append fill/);
+    expect(bare.page.querySelector('[data-field="store"]')).toBeNull();
     const put = await renderAtEnd(cluster, [start('S1', 'put("a","x") C1.1'), { run: 100 }]);
-    expect(put.page.textContent).not.toMatch(/is not a Put or an Append|Only Put and Append fill/);
+    expect(put.page.querySelector('[data-field="store"]').textContent).toBe('a: x');
   });
 });

@@ -1,5 +1,6 @@
-import { cross, pairs, range, sum } from 'd3-array';
+import { cross, groups, pairs, range, sum } from 'd3-array';
 import { expect, test } from 'vitest';
+import { checkMarkLabels } from '#testing/web/diagrams/logChecks.testkit';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
 import { getLogCell } from '#engine/snapshot/logCells';
 import { getLogProgress } from '#engine/snapshot/logMarkers';
@@ -134,13 +135,14 @@ function checkColumns(picture, { first, rows }, named) {
       expect(first + track.first + left * listColumns(track).length).toBeCloseTo(slot);
 }
 
-/** Each row's marks give its server's numbers. Min begins at its notch, and no label lies on another. */
+/** Each row's marks give its server's numbers. Min begins at its notch unless it is joined to Done, and no label lies on another. */
 function checkMarks({ model, scale, labels, layout, labelsEnd }, { first, rows }, seen) {
   for (const [row, { boundary, progressCount }] of model.rows.entries()) {
     const { firstKept, done, applied } = rows[row].progress;
     const reached = model.fields.some(({ id }) => id === 'done') ? done : applied;
     const own = labels.rows[row].toSorted((a, b) => a.left - b.left);
-    for (const [a, b] of pairs(own)) expect(a.left + a.width).toBeLessThan(b.left + 0.02);
+    for (const [, line] of groups(own, ({ isBelow }) => isBelow))
+      for (const [a, b] of pairs(line)) expect(a.left + a.width).toBeLessThan(b.left + 0.02);
     for (const { left, width } of own)
       expect(left + width).toBeLessThan((labelsEnd ?? layout.gridWidth) + 0.02);
     if (progressCount !== undefined) expect(progressCount).toBe((reached ?? first - 1) - first + 1);
@@ -150,10 +152,11 @@ function checkMarks({ model, scale, labels, layout, labelsEnd }, { first, rows }
     if (!boundary) continue;
     expect(boundary.column).toBe(firstKept - first);
     const min = own.find(({ kind }) => kind === 'boundary');
-    const givesWay = !min && own.some(({ kind }) => kind === 'hold-up');
-    if (!layout.hasRowLabels || givesWay) continue;
-    expect(min.text).toBe(`${model.boundaryName} ${firstKept}`);
-    expect(min.left, min.text).toBeCloseTo(scale.getEdge(boundary.column));
+    if (!layout.hasRowLabels) continue;
+    const names = [model.boundaryName, model.briefBoundaryName];
+    expect(names.map((name) => `${name} ${firstKept}`)).toContain(min.text);
+    const isJoined = own.some(({ text }) => text === '·');
+    if (!isJoined) expect(min.left, min.text).toBeCloseTo(scale.getEdge(boundary.column));
     if (progressCount > 0) expect(progress).toBeDefined();
     seen.add('marks');
   }
@@ -186,6 +189,7 @@ function checkLog({ session, state, caption }, seen = new Set()) {
       checkCounts(picture, log, seen);
       checkColumns(picture, log, listNamedColumns(state(), log));
       checkMarks(picture, log, seen);
+      checkMarkLabels(picture);
       checkOpening(picture);
     } catch (error) {
       throw new Error(`${box.width}×${box.height}, “${caption()}”`, { cause: error });

@@ -19,18 +19,18 @@ function describeForm(known, logWidth, height) {
   const panels = { logWidth, padding: 0.5, titleTop: 0, headTop: 1.4 + height };
   const form = fitMinSum(sum, panels);
   if (!form) return 'none';
-  const lines = [`${form.lead} …`, `Min ${form.formula} ${sum.min}${form.ending}`];
+  const lines = [`${form.lead} …`, `${form.owner}Min ${form.formula} ${sum.min}${form.ending}`];
   return `${form.isBoxed ? 'box: ' : ''}${lines.join(form.lineCount === 2 ? ' / ' : ' ')}`;
 }
 
 test.each([
   [[3, 2, 0], 26, 4, 'box: Done, as S1 last heard … / Min = lowest + 1 = 1, so it forgets only 0'],
   [[3, 2, 0], 26, 3, 'Done, as S1 last heard … / Min = lowest + 1 = 1, so it forgets only 0'],
-  [[3, 2, 0], 19.5, 3, 'S1’s Done table … / Min = lowest + 1 = 1'],
-  [[3, 2, 0], 17, 3, 'S1’s table … / Min = lowest Done + 1 = 1'],
-  [[3, 2, 0], 32, 1.5, 'S1’s Done table … Min = lowest + 1 = 1'],
+  [[3, 2, 0], 19.5, 3, 'S1 last heard … / Min = lowest Done + 1 = 1'],
+  [[3, 2, 0], 16, 3, 'Last heard … / S1’s Min = lowest Done + 1 = 1'],
+  [[3, 2, 0], 32, 1.5, 'S1 last heard … Min = lowest Done + 1 = 1'],
   [[3, 2, null], 26, 3, 'Done, as S1 last heard … / Min stays 0: no Done from S3'],
-  [[3, 2, null], 19, 3, 'S1’s table … / Min stays 0: no Done from S3'],
+  [[3, 2, null], 19, 3, 'S1 last heard … / Min stays 0: no Done from S3'],
   [[3, 2, 0, 2, 2], 18, 3, 'none'],
   [[3, 2, 0], 9, 4, 'none'],
   [[3, 2, 0], 40, 1, 'none'],
@@ -66,7 +66,7 @@ test.each([
 
 test.each([
   [30, { unheard: 'none', ending: ': no report from S2 and S3' }],
-  [21, { unheard: '?', ending: ' until S1 hears more' }],
+  [19, { unheard: '?', ending: ' until S1 hears more' }],
 ])('with a leader, a sum of %i em says what it waits for', (logWidth, form) => {
   const panels = { logWidth, padding: 0.5, titleTop: 0, headTop: 4.4 };
   expect(fitMinSum(withLeader([1, null, null]), panels)).toMatchObject(form);

@@ -207,5 +207,5 @@ test('a key and a value of ten letters each stay whole, and break after the key 
       .flat()
       .find(({ role }) => role === 'value');
   expect(fitValue(14)).toEqual({ role: 'value', text });
-  expect(fitValue(7.5)).toEqual({ role: 'value', text, breaksAfterKey: true });
+  expect(fitValue(7.5)).toEqual({ role: 'value', text, breakAt: 11 });
 });

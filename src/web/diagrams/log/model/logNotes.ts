@@ -15,8 +15,7 @@ import { getLogEntryLabel } from '#protocols/shared/valueLabels';
 import { type Address, formatAddress } from '#simulator/address';
 import type { LogNote } from '../types.ts';
 import type { LogSource, NoteContext, NoteWriter } from './logSource.ts';
-import { shorten } from './logStore.ts';
-import { shortenKey } from './shortenKey.ts';
+import { shorten, shortenKey } from './logStore.ts';
 
 export type HoleSource = Pick<LogSource, 'snapshot' | 'scenario' | 'labels'>;
 

@@ -46,7 +46,8 @@ test('a Get at a leader that is cut off has no stop on garbage collection, and n
       const { text, evidence } = resolveCaption(run.state());
       const { labels, ...loud } = readMin(run);
       expect(evidence.state, text).not.toBe('min');
-      expect(loud, text).toMatchObject({ strong: [], holders: [], notes: [] });
+      expect(loud, text).toMatchObject({ strong: [], holders: [] });
+      for (const note of loud.notes) expect(note).toMatch(/it waits to hear from/);
       labelsAtStops.push(...labels);
     }
   }
@@ -76,7 +77,7 @@ test('a Get at a leader that is cut off has no stop on garbage collection, and n
 
 test.each([
   ['basic', 'Min 2', 'S1'],
-  ['multi', 'First kept 3', 'S2'],
+  ['multi', 'First 3', 'S2'],
 ])(
   'three Puts in %s show %s and its sum unasked, but quietly',
   { tags: ['slow'] },
@@ -107,7 +108,12 @@ test('after a crash, pointing at a server brings its sum, its strong label and t
     holders: [],
   });
   run.session.hover({ kind: 'server', server: 2 });
-  expect(readMin(run)).toMatchObject({ strong: ['S2'], sumOf: 'S2', holders: ['S3'], notes: [] });
+  expect(readMin(run)).toMatchObject({
+    strong: ['S2'],
+    sumOf: 'S2',
+    holders: ['S3'],
+    notes: ['S2 keeps instance 2: its Min waits for S3.'],
+  });
 });
 
 test.each(['basic', 'multi'])(

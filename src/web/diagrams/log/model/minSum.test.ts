@@ -21,8 +21,8 @@ test.each([
   ['basic', [3, 1, 2], 2, 'so it forgets up to 1'],
   ['basic', [7, 7, 7], 8, 'so it forgets up to 7'],
   ['multi', [2, null, 2], 1, null],
-  ['multi', [3, 2, 1], 2, 'so it forgets entry 1'],
-  ['multi', [2, 3, 3], 3, 'so it forgets up to 2'],
+  ['multi', [3, 2, 1], 2, 'so it clears entry 1'],
+  ['multi', [2, 3, 3], 3, 'so it clears up to 2'],
 ])(
   'in %s, a server that knows %j has Min %i, and adds: %s',
   (protocol, heard, min, consequence) => {

@@ -106,10 +106,11 @@ function buildSum(source: LogSource, row: LogRowView): MinSum | undefined {
     })),
     rule: needsAll ? 'lowest' : (RANKS[neededCount - 1] as string),
     min: progress.firstKept,
-    consequence: decisive < labels.first ? null : describeConsequence(labels.first, decisive),
+    consequence: decisive < labels.first ? null : describeConsequence(source, decisive),
   };
 }
 
-function describeConsequence(first: number, last: number): string {
-  return `so it forgets ${last === first ? 'entry' : 'up to'} ${last}`;
+function describeConsequence({ snapshot, labels }: LogSource, last: number): string {
+  const verb = getProtocol(snapshot.protocol).hasLeader ? 'clears' : 'forgets';
+  return `so it ${verb} ${last === labels.first ? 'entry' : 'up to'} ${last}`;
 }

@@ -19,12 +19,14 @@ import {
   describeTimeline,
   indent,
 } from '#testing/web/diagrams/describePicture.testkit';
+import { checkMarkLabels, checkShortening } from '#testing/web/diagrams/logChecks.testkit';
 import {
   findLogEdge,
   layOutSandboxLog,
   layOutSandboxTimeline,
   PICTURE_BOXES,
 } from '#testing/web/diagrams/sandboxPicture.testkit';
+import { ALIKE_WORDS } from '#testing/words.testkit';
 import {
   buildSandboxCluster,
   getClusterSource,
@@ -84,6 +86,31 @@ function describeLongLog(cluster) {
   return describeAllPictures('Nine Puts, and a crash after the second', run);
 }
 
+/** Similar words show what shortening keeps, and the crashed server's store is stale. */
+function describeRealWords(cluster) {
+  const run = openRun(cluster);
+  const [cities, addresses, customers, orders] = ALIKE_WORDS;
+  const puts = [
+    ['city', cities[0]],
+    [customers[0], addresses[0]],
+    ['city', cities[1]],
+    [customers[1], addresses[1]],
+    ['k', orders[0]],
+    ['k', orders[1]],
+  ];
+  for (const [index, [key, value]] of puts.entries()) {
+    if (index === 2) run.act({ type: 'crash', node: cluster.peers });
+    const servers = run.state().snapshot.world.nodes.map(({ address }) => address);
+    const call = { op: 'put', key, value, servers };
+    run.act({ type: 'call', node: 101, request: { type: 'call', call } });
+    run.session.playback.finish();
+    const picture = layOutSandboxLog(run.session, BOX);
+    checkShortening(picture, run.state().snapshot);
+    checkMarkLabels(picture);
+  }
+  return describeAllPictures('Six Puts of similar words, and a crash after the second', run);
+}
+
 /** Seven lanes are so close together that tokens and labels have little room. */
 function describeCrowdedRun(cluster) {
   const run = openRun({ ...cluster, peers: 7 });
@@ -123,7 +150,12 @@ async function checkGallery(cluster) {
   const experiments = getExperiments(cluster.protocol).map((one) =>
     describeExperiment(one, cluster),
   );
-  const text = [describeFirstPut(cluster), ...experiments, describeLongLog(cluster)].join('\n');
+  const text = [
+    describeFirstPut(cluster),
+    ...experiments,
+    describeLongLog(cluster),
+    describeRealWords(cluster),
+  ].join('\n');
   await expect(text).toMatchFileSnapshot(`gallery/${cluster.protocol}-${cluster.peers}.txt`);
 }
 
