@@ -286,7 +286,7 @@ test('an exported timeline has the columns', async ({ page }) => {
   await page.getByRole('combobox', { name: 'What to draw' }).selectOption('Timeline');
   await sandbox.button('Timeline as SVG').click();
   const svg = readFileSync(await (await download).path(), 'utf8');
-  for (const text of [/>a=x</, /▸ proposer/, />Min</]) expect(svg).toMatch(text);
+  for (const text of [/>a=x</, /▸ proposer/, />instance 1</]) expect(svg).toMatch(text);
 });
 
 for (const viewport of [

@@ -1,6 +1,5 @@
 import { cross, groups, pairs, range, sum } from 'd3-array';
 import { expect, test } from 'vitest';
-import { checkMarkLabels } from '#testing/web/diagrams/logChecks.testkit';
 import { getValueBadge } from '#engine/narration/facts/valueBadges';
 import { getLogCell } from '#engine/snapshot/logCells';
 import { getLogProgress } from '#engine/snapshot/logMarkers';
@@ -12,6 +11,7 @@ import { openRun } from '#testing/engine/narration/clicks.testkit';
 import { playWithFaults } from '#testing/engine/playWithFaults.testkit';
 import { createPicker } from '#testing/engine/randomFaults.testkit';
 import { sampleCases } from '#testing/lib/scale.testkit';
+import { checkMarkLabels } from '#testing/web/diagrams/logChecks.testkit';
 import {
   LOW_BOX,
   layOutSandboxLog,

@@ -58,6 +58,7 @@ const MARKER_SHIFTS = [-0.3, 0.3, -0.6, 0.6, -0.9, 0.9];
 export function placeBands(
   { fit, closed, left, right }: StoryFit,
   lanes: LaneLayout,
+  isStrict = false,
 ): PlacedRound & { readonly bands: readonly PlacedBand[] } {
   const { story } = fit.model;
   const room = { x1: left + TEXT_MARGIN, x2: right - TEXT_MARGIN };
@@ -66,7 +67,7 @@ export function placeBands(
   const titleY = getTitleTop(lanes.ys[firstServer] ?? 0);
   const open = placeBand(story.open, { x1: left, x2: right }, lanes, titleY, true);
   const { title } = indentTitle(open);
-  const round = placePhases(fit, lanes, room, title.box);
+  const round = placePhases(fit, lanes, room, title.box, isStrict);
   // A second star in the middle of the band would seem to mark a different moment from the star on
   // the lane.
   const isPlainChoice =

@@ -15,7 +15,6 @@
 import { cross, least, sort } from 'd3-array';
 import { type Box, boxesOverlap, clamp, type Segment, segmentCrossesBox } from '#lib/geometry';
 import { getParts, getText, type Importance, type TimelineArrow } from '../../types/marks.ts';
-import type { TimelineModel } from '../../types/timelineModel.ts';
 import {
   getArrowSegment,
   getBoxDistance,
@@ -141,16 +140,7 @@ export function findPosition(
   return best;
 }
 
-/** The width of a phone's timeline is below this many em. */
-const PHONE_WIDTH = 28;
 const CROSS_SIZE = 0.6;
-
-/**
- * Whether the labels of a live run must stay off the messages altogether. That is so on a phone,
- * where a tap on such a label would act on another message than the one under the finger.
- */
-export const needsClearLabels = ({ story }: TimelineModel, width: number): boolean =>
-  story !== undefined && width < PHONE_WIDTH;
 
 /** Whether a label covers an arrowhead, a cross, or the line of an arrow that it does not name. */
 export const coversMessage = (

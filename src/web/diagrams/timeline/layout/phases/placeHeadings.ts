@@ -12,7 +12,7 @@ import type { TimelineModel } from '../../types/timelineModel.ts';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry.ts';
 import type { StepScale } from '../labels/labelCandidates.ts';
 import { getLabelRequests } from '../labels/labelRequests.ts';
-import { coversMessage, needsClearLabels, placeArrow } from '../labels/placement.ts';
+import { coversMessage, placeArrow } from '../labels/placement.ts';
 import type { Extent, PhaseExtent } from './extents.ts';
 import { placeStub } from './placeStubs.ts';
 
@@ -35,6 +35,7 @@ interface Surroundings {
   readonly room: Extent;
   /** The boxes of the texts to avoid: the round's title, its brackets and its vote counts. */
   readonly texts: readonly Box[];
+  readonly isStrict: boolean;
   /** The arrows that are drawn now, which the finished round may lack. */
   readonly drawn: TimelineModel['arrows'];
 }
@@ -82,7 +83,7 @@ export function listHeadingTops(lane: number, lanes: LaneLayout): readonly [numb
 export function placeHeadings(
   round: TimelineModel,
   extents: readonly PhaseExtent[],
-  { lanes, xOf, room, texts, drawn }: Surroundings,
+  { lanes, xOf, room, texts, drawn, isStrict }: Surroundings,
 ): readonly PlacedHeading[] {
   const arrows = round.arrows.map((arrow) => placeArrow(arrow, xOf, lanes));
   const stubs = (round.stubs ?? []).map((stub) => placeStub({ lanes, xOf }, stub));
@@ -93,7 +94,6 @@ export function placeHeadings(
     .flatMap(({ getCandidates }) => getCandidates(xOf).find(({ x }) => x >= room.x1) ?? []);
   // A band's title says what the proposer wants.
   const forms = HEADING_FORMS.slice(round.story ? 1 : 0);
-  const isStrict = needsClearLabels(round, room.x2);
   const allArrows = isStrict ? [...arrows, ...drawn.map((one) => placeArrow(one, xOf, lanes))] : [];
   const shifts = isStrict ? [...SHIFTS, ...FURTHER_SHIFTS] : SHIFTS;
 

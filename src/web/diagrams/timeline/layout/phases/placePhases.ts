@@ -211,12 +211,14 @@ const NO_PHASES: PlacedRound = { phases: [], brackets: [] };
  * vote counts do not all fit. If the finished round is known, it determines the positions, so that
  * nothing moves during playback.
  * @param title the box of the round's title
+ * @param isStrict whether a heading is left out rather than cover a message
  */
 export function placePhases(
   { model, plannedArrows, xOf }: ArrowsFit,
   lanes: LaneLayout,
   room: Extent,
   title?: Box,
+  isStrict = false,
 ): PlacedRound {
   const round = plannedArrows && model.plan ? { ...model.plan, arrows: plannedArrows } : model;
   const extents = getExtents(round.phases ?? [], round.arrows, xOf);
@@ -232,7 +234,14 @@ export function placePhases(
   const tallies = placeTallies(forms, extents, current, room, rows.tallyY);
   if (!tallies) return NO_PHASES;
   const texts = [...(title ? [title] : []), ...brackets.map(getBracketBox), ...tallies.boxes];
-  const headings = placeHeadings(round, extents, { lanes, xOf, room, texts, drawn: model.arrows });
+  const headings = placeHeadings(round, extents, {
+    lanes,
+    xOf,
+    room,
+    texts,
+    isStrict,
+    drawn: model.arrows,
+  });
   const phases = extents.flatMap((extent, i) => {
     const phase = model.phases?.find(({ key }) => key === extent.phase.key);
     if (!phase) return [];
