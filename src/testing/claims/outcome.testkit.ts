@@ -573,7 +573,7 @@ const SLOT_CLAIMS = {
 };
 
 const LATE_MESSAGE_CLAIMS = {
-  'NODES rejected the late accept of VALUE at BALLOT WHERE(?:, having promised BALLOT( before its crash)?|(, which was already garbage-collected))?':
+  'NODES rejected the late accept of VALUE at BALLOT WHERE(?:, having promised BALLOT( before its crash)?|(, which was already (?:forgotten|cleared)))?':
     (run, names, value, ballot, slot, higher, hasCrashed, isForgotten) =>
       forAll(names, (server) =>
         listReleased(run, 'accept', ballot, slot).some(
