@@ -303,12 +303,28 @@ test('a lane names the holes on both sides of an instance that was decided among
   expect(run.model('messages').spans.map(({ label }) => label)).toContain('holes in 0–4, 6–9');
 });
 
-test('a lane does not count its holes if it has looked at only some of them', () => {
+test('a lane counts all its holes, however many there are', () => {
   const run = openRun({ clerks: 0 });
   for (const seq of [2000, 1500, 1700]) {
     run.act({ type: 'call', node: 1, request: { type: 'start', seq, value: `v${seq}` } });
     run.goByPhase();
   }
   const labels = run.model('messages').spans.flatMap(({ label }) => label || []);
-  expect(labels).toEqual([expect.stringMatching(/^holes in 0–\d+$/)]);
+  expect(labels).toEqual(['1998 holes']);
 });
+
+test.each([
+  [40, '40 tries,'],
+  [340, 'many tries,'],
+])(
+  'a band gives the number of %i tries only if it has counted all',
+  { tags: ['slow'] },
+  (count, text) => {
+    const run = openRun({ clerks: 0 });
+    for (const node of [2, 3]) run.act({ type: 'crash', node });
+    start(run, 1, 'x');
+    const { store, playback } = run.session;
+    while (store.getState().trace.attempts.length < count) playback.step();
+    expect(JSON.stringify(run.model('messages')).match(/\w+ tries,/g)).toEqual([text]);
+  },
+);
