@@ -63,7 +63,8 @@ async function replaySavedRun(
   const chosen = stored.requestOptions ?? open.requestOptions;
   // The chosen clients and servers belong to the run, but *Play after sending* is a user
   // preference.
-  const { autoplay } = sources.isBlank() ? chosen : open.requestOptions;
+  const isFirstRun = sources.isBlank();
+  const { autoplay } = isFirstRun ? chosen : open.requestOptions;
   const openRunPath: Session['openRunPath'] = (scenario, scenarioId, ...rest) =>
     enter(() => {
       const shown = stored.keepsScenario ? open : { scenario, scenarioId };
@@ -80,6 +81,8 @@ async function replaySavedRun(
   if (problem || tracker.getOpen() !== run) return problem;
 
   run.isPartial = false;
+  // Later in a visit, the view that the user has chosen since then is their own.
+  if (isFirstRun) session.store.setState({ earlierPicture: stored.ownPicture ?? null });
   if (stored.speed) session.playback.setSpeed(stored.speed);
   const { hints = 0 } = stored;
   session.exercise.ui.setState(({ hintsShown }) => ({ hintsShown: Math.max(hintsShown, hints) }));

@@ -5,6 +5,7 @@ import { isExercise, isOwnRun } from '#engine/scenario/runKinds';
 import { digestRun } from '#engine/scenario/sharing/digests';
 import type { EncodedLink, LinkError } from '#engine/scenario/sharing/link/codec';
 import { getDrawing } from '#engine/session/state/lookBack';
+import { getOwnPicture } from '#engine/session/state/ownPicture';
 import type { SnapshotId } from '#simulator/history';
 import { createDraftRecorder } from '../drafts/draftRecorder.ts';
 import type { TabStateStorage } from '../pageSession.ts';
@@ -160,7 +161,8 @@ export function createRunSaver(options: RunSaverOptions): RunSaver {
     const { speed, requestOptions } = state;
     const drawing = getDrawingUrlOptions(getDrawing(state)).join('&');
     const hints = session.exercise.ui.getState().hintsShown || undefined;
-    return { position: getRunPosition(state), drawing, speed, hints, requestOptions };
+    const ownPicture = getOwnPicture(state) ?? undefined;
+    return { position: getRunPosition(state), drawing, ownPicture, speed, hints, requestOptions };
   }
 
   /** Returns the content to store for the open run, or undefined if the run cannot be encoded. */

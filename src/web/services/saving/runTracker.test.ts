@@ -428,3 +428,12 @@ test('Undo leaves no title of a deleted draft in an earlier run', async () => {
   expect(tab.state().undoable).toBe(1);
   expect(JSON.stringify([{ ...localStorage }, { ...sessionStorage }])).not.toContain('Week');
 });
+
+test('the user’s own view returns after an experiment and a reload', async () => {
+  let tab = await openTab('#view=sandbox');
+  tab.session.choosePicture('cluster');
+  await perform(tab, 'experiment');
+  tab = await reload(tab);
+  await perform(tab, 'startOver');
+  expect(tab.state().picture).toBe('cluster');
+});

@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot';
+import { PICTURE_NAMES } from '#engine/scenario/format/drawingNames';
 import { looksLikePlaylist } from '#engine/session/lesson/playlistPlayer';
 import { begunBySchema } from './storedBranches.ts';
 import { stopSchema, storedEditsSchema } from './storedEdits.ts';
@@ -37,6 +38,8 @@ export const viewEntries = {
    * They are written as URL options such as `picture=ballots`.
    */
   drawing: ignorable(v.string()),
+  /** The user's own view, which returns after a run that has opened in a view of its own. */
+  ownPicture: ignorable(v.picklist(PICTURE_NAMES)),
   speed: ignorable(v.number()),
   /** How many of an exercise's hints the student has revealed. */
   hints: ignorable(v.number()),
