@@ -252,7 +252,7 @@ test('the keyboard goes through the columns, opens one, and crashes a server aft
     .toEqual([expect.stringMatching(/^Instance 1: /), 'S2 crashed']);
 });
 
-test('a reload and a link keep the picture, and a new run does not', async ({ page }) => {
+test('a reload, a link and Start over keep the picture', async ({ page }) => {
   const sandbox = new Paxoscope(page);
   await page.goto('./#view=sandbox');
   await sandbox.button('Put').click();
@@ -271,8 +271,9 @@ test('a reload and a link keep the picture, and a new run does not', async ({ pa
   await other.page.goto(await link.inputValue());
   await expect(other.pictureChoice('Instances')).toBeChecked();
   await other.choose('Experiments', 'Start over');
-  await expect(other.pictureChoice('Messages')).toBeChecked();
-  await expect(other.page).not.toHaveURL(/picture=/);
+  await expect(other.narration).toContainText(says.requestInvited());
+  await expect(other.pictureChoice('Instances')).toBeChecked();
+  await expect(other.page).toHaveURL(/picture=instances/);
 });
 
 test('an exported timeline has the columns', async ({ page }) => {

@@ -41,7 +41,7 @@ describe('the subject', () => {
       run.call(0, 'put', value);
       run.rest();
     }
-    expect(run.caption()).toMatch(/a=2 chosen.* instances 0 and 1 .*forgotten .*S3/);
+    expect(run.caption()).toMatch(says.stillMajority({ servers: 'S1 and S2' }));
     run.act({ type: 'restart', node: 3 });
     run.rest();
     expect(run.caption()).toBe(
