@@ -84,8 +84,12 @@ test.describe('on a touch screen', () => {
     await page.goto('./#view=stage&scenario=course/02-two-phases');
     await scope.button('Pen').tap();
     const cdp = await page.context().newCDPSession(page);
-    const touch = (type, ...touchPoints) =>
-      cdp.send('Input.dispatchTouchEvent', { type, touchPoints });
+    // The finger rests before it lifts, because Chromium ignores a tap that follows a flick.
+    let timestamp = Date.now() / 1000;
+    function touch(type, ...touchPoints) {
+      timestamp += 0.2;
+      return cdp.send('Input.dispatchTouchEvent', { type, touchPoints, timestamp });
+    }
     for (const change of [() => scope.button('Next').tap(), () => page.keyboard.press('l')]) {
       await touch('touchStart', { x: 400, y: 300 });
       for (const x of [450, 500, 600, 700]) await touch('touchMove', { x, y: 340 });

@@ -152,7 +152,7 @@ test('Status is announced each time', async ({ page }) => {
   for (let press = 0; press < 2; press++) {
     await speech.forget();
     await clickAll(['Status']);
-    await expect.poll(speech.text).toMatch(says.statusReturns({ fate: 'Decided' }));
+    await expect.poll(speech.text).toMatch(says.statusReturns({ server: 'S1', seq: 0, fate: 'Decided' }));
   }
 });
 
@@ -170,7 +170,7 @@ test('at 400% zoom, an answer comes into view, and the form keeps its margin', a
     const { x, width } = await part.boundingBox();
     expect(x + width).toBeLessThanOrEqual(320 - 4);
   }
-  await scope.button('Previous').click();
+  await scope.button('Previous phase').click();
   await scope.button('Play').click();
   await expect(caption).toBeInViewport();
 });
