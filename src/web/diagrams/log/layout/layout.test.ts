@@ -209,3 +209,14 @@ test('a key and a value of ten letters each stay whole, and break after the key 
   expect(fitValue(14)).toEqual({ role: 'value', text });
   expect(fitValue(7.5)).toEqual({ role: 'value', text, breakAt: 11 });
 });
+
+test.each([
+  ['name+=_smith', 4.2, 2, 'name+=|_smith'],
+  ['balance=100', 4.2, 2, 'balance|=100'],
+  ['name+=_smith', 5.9, 1, '…+=_smith'],
+  ['the order number 100', 7, 2, 'the order |number 100'],
+])('%s in a cell of %d em and %i lines reads %s', (whole, cellWidth, cellLines, expected) => {
+  const cell = { kind: 'applied', detail: '', status: 'applied', value: { text: whole } };
+  const [[{ text, breakAt }]] = fitCell(cell, { cellWidth, cellLines });
+  expect(breakAt ? `${text.slice(0, breakAt)}|${text.slice(breakAt)}` : text).toBe(expected);
+});
