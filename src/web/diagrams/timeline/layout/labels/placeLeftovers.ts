@@ -9,6 +9,7 @@ import type { LaneLayout } from '../geometry/geometry.ts';
 import { getArrowCandidates, type StepScale } from './labelCandidates.ts';
 import { getArrowRequest, type LabelRequest } from './labelRequests.ts';
 import {
+  findLastResorts,
   findPosition,
   MISLEADING_COST,
   type Obstacles,
@@ -70,7 +71,8 @@ export function placeLeftovers(
     const position =
       findNearby(forms, lanes, xOf, obstacles, STRONG_ARROW_COST) ??
       findAtSender(forms, lanes, xOf, obstacles, placed !== undefined) ??
-      (isMisleading ? findNearby(wholeForm, lanes, xOf, obstacles, MISLEADING_COST) : null);
+      (isMisleading ? findNearby(wholeForm, lanes, xOf, obstacles, MISLEADING_COST) : null) ??
+      (area.isStrict && !placed ? findLastResorts(request, xOf, obstacles) : null);
     if (position) labels = [...others, position];
   }
   return labels;

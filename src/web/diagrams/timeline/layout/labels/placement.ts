@@ -189,6 +189,15 @@ export function findLastResort(
   return null;
 }
 
+/** Finds a last position for a label that the caption needs, or else for its shorter fallback. */
+export const findLastResorts = (
+  request: LabelRequest,
+  xOf: StepScale,
+  obstacles: Obstacles,
+): PlacedLabel | null =>
+  findLastResort(request, xOf, obstacles) ??
+  (request.fallback ? findLastResort(request.fallback, xOf, obstacles) : null);
+
 /** The total cost of the arrows that a label covers. It stops adding once that has reached `limit`. */
 function sumCosts(
   request: LabelRequest,
@@ -383,8 +392,8 @@ export function placeLabels(
     const whole =
       findPosition(request, xOf, { ...area, labels }) ??
       findPosition(request, xOf, { ...area, labels: peers }) ??
-      findLastResort(request, xOf, { ...area, labels: peers }) ??
-      (request.fallback ? findLastResort(request.fallback, xOf, { ...area, labels: peers }) : null);
+      // On a phone, placeLeftovers.ts first tries the places that are nearer to the arrow.
+      (area.isStrict ? null : findLastResorts(request, xOf, { ...area, labels: peers }));
     const hidesArrow = whole !== null && whole.cost >= STRONG_ARROW_COST;
     // A heading may have taken all the usual places beside a cross.
     const isUnplacedLoss = whole === null && request.kind === 'drop';
