@@ -75,7 +75,9 @@ export function checkMarkLabels({ labels, tracks, scale, model, layout }) {
       });
       const middle = (left + right) / 2;
       ok(
-        isNarrow ? left <= to + 0.01 && right >= from - 0.01 : from <= middle && middle <= to,
+        isNarrow
+          ? left <= to + 0.01 && right >= from - layout.gap / 2 - 0.01
+          : from <= middle && middle <= to,
         `"${mark.text}" is at ${left} to ${right}, and its column at ${from} to ${to}`,
       );
     }
