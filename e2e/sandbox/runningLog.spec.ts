@@ -75,9 +75,11 @@ test('the log grows, a crash holds Min, a no-op fills a hole, and a restart free
   await play('c=8');
   await expectRow(1, { applied: ['b=7', 'c=8'], done: 6, min: 5, store: ['1x', '7', '8'] });
   await expectRow(3, afterSix);
+  // The note is there although the caption is about the request, and pointing adds the red label.
+  await expect(footer).toContainText('waits for S3');
+  await user.cell('S1, Min 5').hover();
   await expect(page.locator('[data-holds-up]')).toContainText(/Done 5,.*but S1 last heard 4/);
   await expect(page.locator('[data-holds-up] .log-bar')).toHaveCount(1);
-  await expect(footer).toContainText('waits for S3');
 
   await user.cell(/^S1, instance 7/).click();
   await page.getByRole('dialog').getByRole('textbox', { name: 'Instance' }).fill('8');
