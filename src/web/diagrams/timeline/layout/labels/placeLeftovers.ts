@@ -27,6 +27,9 @@ const SHIFTS = cross([0, 0.7, -0.7, 1.4, -1.4, 2.2, -2.2], [0, 0.55, -0.55]);
  */
 const NOTE_SHIFTS = [...SHIFTS, ...cross([0], [1.45, -1.45])];
 
+/** The x offsets to try for a reply's label beside its sender's lane, in em. */
+const LANE_SHIFTS = [0, -0.7, 0.7, -1.4, 1.4, -2.1, 2.1, -2.8, 2.8];
+
 /**
  * Lists the versions of a label to try: unchanged, joined into one row, and shortened. Shortening
  * removes the value from a client's request, and reduces a promise to the values of the votes that
@@ -107,10 +110,13 @@ function findAtSender(
     const boxes = replies
       .flatMap(({ arrow }) => getArrowCandidates(arrow, form.rows, lanes, true)(xOf))
       .filter(({ isAtEnd, align }) => isAtEnd && align === 0);
+    // On a phone, the label would otherwise be left out, so it may move along its sender's lane.
+    const shifts = area.isStrict ? LANE_SHIFTS : [0];
+    const shifted = cross(shifts, boxes, (dx, box) => ({ ...box, x: box.x + dx }));
     const position = findPosition(
-      { ...form, getCandidates: () => boxes },
+      { ...form, getCandidates: () => shifted },
       xOf,
-      { ...area, avoidsNeighbours: !mustStand },
+      { ...area, avoidsNeighbours: !mustStand && !area.isStrict },
       mustStand ? Infinity : 2 * STRONG_ARROW_COST,
     );
     return position ? { ...position, request: form } : [];
