@@ -570,6 +570,19 @@ function splitSentence(sentence) {
   });
 }
 
+const TIMED_OUT = /^(S.*) timed out waiting for (?:S(\d)|a leader), and starts? an election\.$/;
+
+/** Whether a timer made the server send its latest prepare, while it followed the named leader. */
+function hasTimedOut({ messages, record, parts }, server, leader) {
+  const { eventIndex } = parts.at(-1).step;
+  const sentAt = messages.findLast(
+    (one) => one.from === server && one.category === 'prepare' && one.sentEventIndex <= eventIndex,
+  )?.sentEventIndex;
+  if (sentAt === undefined || record.eventAt(sentAt).type !== 'fire') return false;
+  const followed = record.snapshotAt(sentAt - 1).facts.followed[server - 1];
+  return leader === undefined || followed?.server === Number(leader);
+}
+
 /**
  * Splits the caption of a milestone (an important event, such as a value being chosen) into
  * clauses. Returns an error message for each clause that is false or that has no check. A caption
@@ -584,6 +597,11 @@ export function findFalseMilestoneSentences(caption, { parts }, observed) {
   };
   if (/that (it|they) missed/.test(caption)) return findFalseLastingClauses(caption, run);
   if (observed.record.narrationAt(events[0]).headline.includes(caption)) return [];
+  const [, names, leader] = TIMED_OUT.exec(caption) ?? [];
+  if (names)
+    return toNumbers(names).flatMap((server) =>
+      hasTimedOut(run, server, leader) ? [] : `“${caption}” is false of S${server}.`,
+    );
   const clauses = splitSentence(caption.slice(0, -1));
   return [...clauses.flatMap((one) => checkClause(run, one)), ...findFalseHopes(run, clauses)];
 }
