@@ -279,7 +279,8 @@ test.each([
   {
     protocol: 'basic',
     broken: ['invented-value', 'small-quorum'],
-    cause: 'the bug “The proposer invents a value” at S1.',
+    cause:
+      'the bug “The proposer invents a value” at S1, hastened by the bug “The quorum is one server too small”.',
     deed: asText(says.acceptSent({ server: 'S1', value: 'nil' }), '.'),
   },
   {
