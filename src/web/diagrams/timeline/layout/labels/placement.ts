@@ -59,7 +59,10 @@ export interface Obstacles {
    * The extra work pays off only when the final positions are chosen.
    */
   readonly avoidsNeighbours?: boolean;
-  /** Whether a label is left out rather than cover an arrowhead, a cross or another message's arrow. */
+  /**
+   * Whether a label is left out rather than cover an arrowhead, a cross or another message's arrow,
+   * or stand nearer to another message than to its own.
+   */
   readonly isStrict?: boolean;
   readonly width: number;
   readonly height: number;
@@ -125,7 +128,7 @@ export function findPosition(
     for (let i = 0; i < rivals.length && cost < toBeat; i++)
       cost += NEIGHBOUR_COST * getNearness(box, rivals[i] as PlacedArrow);
     if (cost + strongCost >= toBeat) continue;
-    if (isNearerToAnother(box, neighbours)) cost += MISLEADING_COST;
+    if (isNearerToAnother(box, neighbours)) cost += obstacles.isStrict ? Infinity : MISLEADING_COST;
     if (obstacles.avoidsNeighbours && labels.some((other) => isStackedOn(box, other)))
       cost += 2 * NEIGHBOUR_COST;
     if (obstacles.headings?.some((other) => boxesOverlap(box, other, 0.8))) cost += NEIGHBOUR_COST;
