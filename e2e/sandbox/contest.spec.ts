@@ -227,10 +227,10 @@ test('a lane’s menu starts a rival in the past', async ({ page }) => {
   await board.submitProposal('Y');
   await board.nextUntil(OUTCOME);
   await expect(board.pictureChoice('Messages')).toBeChecked();
-  await board.button('Compare in Ballots').press('Enter');
+  await board.button('Show in Ballots').press('Enter');
   await expect(board.pictureChoice('Ballots')).toBeChecked();
   await expect(board.pictureChoice('Ballots')).toBeFocused();
-  await expect(board.button('Compare in Ballots')).toBeHidden();
+  await expect(board.button('Show in Ballots')).toBeHidden();
   await board.expectColumns('prepare 1.S1, wants X, majority', 'prepare 1.S3, wants Y, majority');
 });
 
