@@ -17,7 +17,7 @@ const LAYERS = [
   ['engine/snapshot'],
   ['engine/history'],
   ['engine/narration', 'facts', 'stops', 'sentences'],
-  ['engine/session', 'state', 'views', 'playback', 'lesson', 'drafts', 'sandbox', 'experiments'],
+  ['engine/session', 'state', 'views', 'playback', 'lesson', 'drafts', 'sandbox', 'experiments', 'comparison'],
   ['coursework/tables'],
   ['coursework/practice'],
   ['coursework/log-setup'],
