@@ -31,6 +31,7 @@ const STILLS = {
   'be-the-network.png': beTheNetwork,
   'library.png': library,
   'set-up-a-log.png': logSetup,
+  'compare.png': comparison,
   'messages.png': messages,
   'bands.png': bands,
   'ballots.png': ballots,
@@ -146,6 +147,16 @@ async function logSetup(): Promise<Subject> {
   await press(page, 'Set up a log…');
   await press(page, 'Two holes');
   return page.getByRole('dialog', { name: 'Set up a log' });
+}
+
+/** A takeover with and without the restart of the only server that voted for A. */
+async function comparison(): Promise<Subject> {
+  const page = await open('view=sandbox');
+  for (const button of ['Set up a log…', 'A takeover', 'Begin here', 'Restart server S1', 'Compare'])
+    await press(page, button);
+  const save = page.getByRole('button', { name: 'Save picture', disabled: false });
+  while (!(await save.isVisible())) await page.clock.runFor(FRAME_MS);
+  return page;
 }
 
 /** A duel of four ballots, in which each accept reaches S2 just after the rival's next prepare. */
