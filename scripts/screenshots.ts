@@ -152,7 +152,13 @@ async function logSetup(): Promise<Subject> {
 /** A takeover with and without the restart of the only server that voted for A. */
 async function comparison(): Promise<Subject> {
   const page = await open('view=sandbox');
-  for (const button of ['Set up a log…', 'A takeover', 'Begin here', 'Restart server S1', 'Compare'])
+  for (const button of [
+    'Set up a log…',
+    'A takeover',
+    'Begin here',
+    'Restart server S1',
+    'Compare',
+  ])
     await press(page, button);
   const save = page.getByRole('button', { name: 'Save picture', disabled: false });
   while (!(await save.isVisible())) await page.clock.runFor(FRAME_MS);

@@ -26,7 +26,8 @@ class Sandbox extends Paxoscope {
   /** A new leader takes over, and the only server that voted for A has come back in time. */
   async restartInTakeover() {
     await this.page.goto('./#view=sandbox');
-    for (const name of ['Set up a log…', 'A takeover', 'Begin here']) await this.button(name).click();
+    for (const name of ['Set up a log…', 'A takeover', 'Begin here'])
+      await this.button(name).click();
     await expect(this.button('Restart server S1')).toBeVisible();
     await expect(this.button('Compare')).toBeHidden();
     await this.button('Restart server S1').click();
@@ -62,7 +63,10 @@ test('the sheet shows both ends, is saved as a picture, and changes nothing', as
   await expect(app.dialog.getByRole('status')).toHaveText(TAKEOVER);
   await expect(app.title('Above')).toHaveText('S1 restarts.');
   await expect(app.title('Below')).toHaveText('S1 does not restart.');
-  for (const [name, value] of [['Above', 'A'], ['Below', 'no-op']]) {
+  for (const [name, value] of [
+    ['Above', 'A'],
+    ['Below', 'no-op'],
+  ]) {
     const spoken = await app.half(name).ariaSnapshot();
     expect(spoken).toMatch(new RegExp(`S2, slot 1, \\w+: ${value}`));
     expect(spoken).toMatch(new RegExp(`accept 1\\.S3.*${value}`));
@@ -83,14 +87,18 @@ test('the sheet shows both ends, is saved as a picture, and changes nothing', as
   expect(await readState()).toEqual(before);
 });
 
-test('a row of Branches and Search open it, and its list offers the other runs', async ({ page }) => {
+test('a row of Branches and Search open it, and its list offers the other runs', async ({
+  page,
+}) => {
   const app = new Sandbox(page);
   await app.dropReply();
   await app.button('Crash server S3').click();
   await page.getByRole('button', { name: /^Branches 2/ }).click();
   await app.button('Compare with main').click();
   await expect(app.title('Below')).toHaveText('S1’s reply is not dropped; S3 does not crash.');
-  await app.dialog.getByRole('combobox', { name: 'Below' }).selectOption('Without the latest fault or repair');
+  await app.dialog
+    .getByRole('combobox', { name: 'Below' })
+    .selectOption('Without the latest fault or repair');
   await expect(app.title('Below')).toHaveText('S3 does not crash.');
   await page.keyboard.press('Escape');
   await expect(app.dialog).toBeHidden();

@@ -37,11 +37,14 @@ const conjugate = (subject: string, verb: string, object = ''): Clause =>
 export function describeAction(action: Action, { end }: PlayedRun): Clause {
   const { event, message, eventIndex } = action;
   if (event.type === 'deliver' && message) return conjugate(nameMessage(message), 'arrive');
-  if (event.type === 'fire') return conjugate(`${formatAddress(event.node)}’s timer`, 'fire', 'early');
+  if (event.type === 'fire')
+    return conjugate(`${formatAddress(event.node)}’s timer`, 'fire', 'early');
   if (event.type === 'rules') return ['the bugs change', 'the bugs do not change'];
   if (event.type === 'weather' || event.type === 'timeouts') {
     const setting = event.type === 'weather' ? 'the network conditions' : 'the timeouts';
-    const change = end.records.narrationAt(eventIndex)?.headline.replace(/^From now on,? |\.$/g, '');
+    const change = end.records
+      .narrationAt(eventIndex)
+      ?.headline.replace(/^From now on,? |\.$/g, '');
     return [`${setting} change (${change})`, `there is no such change of ${setting}`];
   }
   if (event.type !== 'call') {
@@ -53,7 +56,11 @@ export function describeAction(action: Action, { end }: PlayedRun): Clause {
   const caller = formatAddress(node);
   switch (request.type) {
     case 'call':
-      return conjugate(caller, 'send', formatOperation(encodeOperation({ ...request.call, clerk: node, id: 1 })));
+      return conjugate(
+        caller,
+        'send',
+        formatOperation(encodeOperation({ ...request.call, clerk: node, id: 1 })),
+      );
     case 'workload':
       return conjugate(caller, 'queue', pluralize(request.calls.length, 'request'));
     case 'redirect':
@@ -61,7 +68,11 @@ export function describeAction(action: Action, { end }: PlayedRun): Clause {
     case 'done':
       return conjugate(caller, 'call', `Done(${request.seq})`);
     case 'start':
-      return conjugate(caller, 'propose', `${formatOperation(request.value)} in instance ${request.seq}`);
+      return conjugate(
+        caller,
+        'propose',
+        `${formatOperation(request.value)} in instance ${request.seq}`,
+      );
     case 'propose':
       return conjugate(caller, 'propose', formatOperation(request.value));
   }

@@ -3,14 +3,19 @@ import { loadBundled } from '#testing/engine/scenario/catalogue.testkit';
 import { openRunToCompare } from '#testing/engine/session/comparison.testkit';
 import { getValueBadge } from '../../narration/facts/valueBadges.ts';
 import { getBugLessonId } from '../../scenario/bugLesson.ts';
-import { createExperimentScenario, getExperiments, playExperiment } from '../experiments/experiments.ts';
+import {
+  createExperimentScenario,
+  getExperiments,
+  playExperiment,
+} from '../experiments/experiments.ts';
 import { getFeaturedBugs } from '../experiments/featuredBugs.ts';
 import { createNetworkScenario } from '../sandbox/networkRun.ts';
 import { compareRuns } from './compareRuns.ts';
 
 const SLOW = { tags: ['slow'] };
 const getWords = ({ heading, runs }) => [heading, ...runs.map(({ title }) => title)];
-const findMessage = ({ state }, kind) => state().trace.messages.find((one) => one.message.kind === kind);
+const findMessage = ({ state }, kind) =>
+  state().trace.messages.find((one) => one.message.kind === kind);
 
 function crashAfterSending(run, kind) {
   run.act({ type: 'crash', node: 1 }, findMessage(run, kind).sentEventIndex);
@@ -81,18 +86,24 @@ test('an action on a message that only the bug sends is reported as not replayed
   run.send('get', '', 0, [1]);
   run.session.playback.step();
   run.act({ type: 'drop', wire: findMessage(run, 'reply').id });
-  expect(run.compare('bugs').runs[1].note).toBe('Could not be replayed here: S1’s reply is dropped.');
+  expect(run.compare('bugs').runs[1].note).toBe(
+    'Could not be replayed here: S1’s reply is dropped.',
+  );
 });
 
-test.for(['basic', 'multi', 'pmmc'])('each featured bug of %s does harm only above', SLOW, (protocol) => {
-  for (const { id } of getFeaturedBugs(protocol)) {
-    const run = openRunToCompare({ protocol });
-    playExperiment(run.session, loadBundled(getBugLessonId(protocol, id)));
-    const { heading, runs } = run.compare();
-    expect(heading).toMatch(/^(\w+ \d gets both|C\d’s “get \w” gets) .*above/);
-    expect(runs.map(({ end }) => end.snapshot.violations.length > 0)).toEqual([true, false]);
-  }
-});
+test.for(['basic', 'multi', 'pmmc'])(
+  'each featured bug of %s does harm only above',
+  SLOW,
+  (protocol) => {
+    for (const { id } of getFeaturedBugs(protocol)) {
+      const run = openRunToCompare({ protocol });
+      playExperiment(run.session, loadBundled(getBugLessonId(protocol, id)));
+      const { heading, runs } = run.compare();
+      expect(heading).toMatch(/^(\w+ \d gets both|C\d’s “get \w” gets) .*above/);
+      expect(runs.map(({ end }) => end.snapshot.violations.length > 0)).toEqual([true, false]);
+    }
+  },
+);
 
 test('a livelock ends where playback does, and the heading claims nothing about it', SLOW, () => {
   const run = openAfterPuts('x');
@@ -122,7 +133,8 @@ test('a value has one colour in both runs, and the page keeps its colours', SLOW
   const run = openAfterPuts('x');
   run.session.playback.seek(0);
   run.send('put', 'y');
-  const getStyles = ({ scenario }) => ['a=x', 'a=y'].map((value) => getValueBadge(scenario, value).styleIndex);
+  const getStyles = ({ scenario }) =>
+    ['a=x', 'a=y'].map((value) => getValueBadge(scenario, value).styleIndex);
   const styles = getStyles(run.state());
   const { runs } = run.compare();
   expect(styles).toEqual([0, 1]);
@@ -142,7 +154,9 @@ test('a long run is replayed in many chunks, with growing progress', SLOW, () =>
     counts.push(readings);
   }
   expect(readings).toBeGreaterThan(run.state().length);
-  expect(Math.max(...counts.slice(1).map((count, index) => count - counts[index]))).toBeLessThan(50);
+  expect(Math.max(...counts.slice(1).map((count, index) => count - counts[index]))).toBeLessThan(
+    50,
+  );
   expect(fractions).toEqual(fractions.toSorted((a, b) => a - b));
   expect(fractions.at(-1)).toBeGreaterThan(0.9);
 });

@@ -43,7 +43,11 @@ export function* compareRuns(
   const isReplay = typeof other !== 'number';
   const stageCount = isReplay ? 3 : 2;
   let progress = 0;
-  function* track<T>(stage: number, { length }: RunPath, work: Generator<number, T, void>): Generator<number, T, void> {
+  function* track<T>(
+    stage: number,
+    { length }: RunPath,
+    work: Generator<number, T, void>,
+  ): Generator<number, T, void> {
     for (let next = work.next(); ; next = work.next()) {
       if (next.done) return next.value;
       progress = Math.max(progress, (stage + Math.min(1, next.value / (length + 1))) / stageCount);
@@ -52,7 +56,9 @@ export function* compareRuns(
   }
 
   const upper = yield* track(0, path, playRun(page, { scenario, path }, now));
-  const second = isReplay ? yield* track(1, path, findReplay(upper, other)) : findBranch(page, other);
+  const second = isReplay
+    ? yield* track(1, path, findReplay(upper, other))
+    : findBranch(page, other);
   const lower = yield* track(stageCount - 1, second.path, playRun(page, second, now));
   const different = findDifferentActions([upper, lower], isReplay);
   const runs = mapPair([upper, lower], (run, _, side) => ({ ...run, ownActions: different[side] }));

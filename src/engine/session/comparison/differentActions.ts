@@ -77,6 +77,9 @@ function findForkEvents(runs: Pair<PlayedRun>): Pair<Action | undefined> {
   for (let eventIndex = 1; ; eventIndex++) {
     const events = mapPair(runs, ({ end }) => end.records.eventAt(eventIndex));
     if (events[0] && events[1] && run.sameEvent(events[0], events[1])) continue;
-    return mapPair(events, (event, _, side) => event && toAction(runs[side].end.trace, { eventIndex, event }));
+    return mapPair(
+      events,
+      (event, _, side) => event && toAction(runs[side].end.trace, { eventIndex, event }),
+    );
   }
 }

@@ -62,11 +62,17 @@ const VERBS = {
   speedUp: /speeds? up/,
   call: /^C\d (does not )?(send|queue|turn)|of the requests are|^S\d (does not )?proposes? /,
 };
-const MESSAGE_KINDS = { prepare: /prepare|p1a/, accept: /^accept$|p2a/, promise: /promise|p1b/, reply: /^reply$/ };
+const MESSAGE_KINDS = {
+  prepare: /prepare|p1a/,
+  accept: /^accept$|p2a/,
+  promise: /promise|p1b/,
+  reply: /^reply$/,
+};
 const SERVER_EVENTS = ['crash', 'restart', 'pause', 'resume'];
 const isNegated = (clause) => /\b(does|do|is|are) not\b|no such/.test(clause);
 const namesNobody = (clause) => /^(\d|the)/i.test(clause);
-const listNamed = (clause) => clause.split(/ (?:is|are|does|do|crash|restart|resume)/)[0].match(/[SC]\d/g) ?? [];
+const listNamed = (clause) =>
+  clause.split(/ (?:is|are|does|do|crash|restart|resume)/)[0].match(/[SC]\d/g) ?? [];
 const select = ({ deeds }, type, subject?) =>
   deeds.filter((one) => one.type === type && (subject === undefined || one.subject === subject));
 const listTimes = (deeds) => deeds.map(({ at }) => at);
@@ -74,13 +80,16 @@ const listKinds = ({ deeds }) => deeds.map(({ type, subject }) => `${type} ${sub
 
 /** Checks what a clause says of one server's crashes, restarts and the like, in this run and the other. */
 function checkServerClause(clause, here, there) {
-  if (!/as event|it sends|disk/.test(clause)) expect(listTimes(here), clause).not.toEqual(listTimes(there));
+  if (!/as event|it sends|disk/.test(clause))
+    expect(listTimes(here), clause).not.toEqual(listTimes(there));
   if (isNegated(clause) && !/again|ms|disk/.test(clause)) expect(here, clause).toEqual([]);
   const ms = /at ([\d\s]+)\sms/.exec(clause)?.[1].replace(/\s/g, '');
   const times = listTimes(isNegated(clause) ? there : here).map((at) => Math.floor(at / 1000));
   if (ms) expect(times, clause).toContain(Number(ms));
-  const [, order, noun] = /(before|after) it sends its (prepare|accept|promise|reply)$/.exec(clause) ?? [];
-  const hasSent = ({ sent, node }) => sent.some(({ from, message }) => from === node && MESSAGE_KINDS[noun].test(message.kind));
+  const [, order, noun] =
+    /(before|after) it sends its (prepare|accept|promise|reply)$/.exec(clause) ?? [];
+  const hasSent = ({ sent, node }) =>
+    sent.some(({ from, message }) => from === node && MESSAGE_KINDS[noun].test(message.kind));
   if (order) expect(here.map(hasSent), clause).toContain(order === 'after');
 }
 
@@ -99,9 +108,14 @@ function checkClause(clause, own, other) {
 }
 
 function checkTitle(title, own, other, isReplay) {
-  const clauses = title.replace(/^As scripted:? ?/, '').replace(/\(.*?\)/g, '').split('; ').filter(Boolean);
+  const clauses = title
+    .replace(/^As scripted:? ?/, '')
+    .replace(/\(.*?\)/g, '')
+    .split('; ')
+    .filter(Boolean);
   expect(/with the bug/i.test(title) && !own.hasBug).toBe(false);
-  if (own.hasBug !== other.hasBug) expect(title).toMatch(own.hasBug ? /^With the bug “/ : /^Without the bug/);
+  if (own.hasBug !== other.hasBug)
+    expect(title).toMatch(own.hasBug ? /^With the bug “/ : /^Without the bug/);
   for (const clause of clauses) {
     if (clause === 'The same actions') expect(listKinds(own)).toEqual(listKinds(other));
     else if (!/^with(out)? the bug|^and \d+ more$/i.test(clause)) checkClause(clause, own, other);
@@ -110,18 +124,26 @@ function checkTitle(title, own, other, isReplay) {
   if (/; and \d+ more$/.test(title)) return;
   for (const { type, subject } of own.deeds) {
     const [here, there] = [own, other].map((run) => listTimes(select(run, type, subject)));
-    const isMoved = !isReplay && SERVER_EVENTS.includes(type) && here.some((at) => !there.includes(at));
+    const isMoved =
+      !isReplay && SERVER_EVENTS.includes(type) && here.some((at) => !there.includes(at));
     if (here.length <= there.length && !isMoved) continue;
     const mentions = clauses.filter((one) => VERBS[type].test(one) && !isNegated(one));
-    expect(mentions.some((one) => namesNobody(one) || one.includes(subject)), `${type} ${subject}`).toBe(true);
+    expect(
+      mentions.some((one) => namesNobody(one) || one.includes(subject)),
+      `${type} ${subject}`,
+    ).toBe(true);
   }
 }
 
 const MAX_SLOT = 40;
-const getChosen = ({ facts }, slot) => [...new Set(getSlotFacts(facts, slot).chosen.map(({ value }) => value))];
+const getChosen = ({ facts }, slot) => [
+  ...new Set(getSlotFacts(facts, slot).chosen.map(({ value }) => value)),
+];
 const getLog = (snapshot) => range(MAX_SLOT).map((slot) => getChosen(snapshot, slot).sort());
-const getStores = ({ world }) => world.nodes.map((node) => Object.fromEntries(getNodeKvState(node)?.database ?? []));
-const getAnswers = ({ facts }) => facts.calls.map(({ result, returnedAt }) => returnedAt !== null && result);
+const getStores = ({ world }) =>
+  world.nodes.map((node) => Object.fromEntries(getNodeKvState(node)?.database ?? []));
+const getAnswers = ({ facts }) =>
+  facts.calls.map(({ result, returnedAt }) => returnedAt !== null && result);
 const isHarmed = ({ violations }) => violations.some(({ kind }) => kind === 'outcome');
 const quote = (value) => (value ? `“${value}”` : 'no value');
 const describeAnswer = ({ op, result, returnedAt }) =>
@@ -130,15 +152,21 @@ const describeAnswer = ({ op, result, returnedAt }) =>
 /** Checks each sentence of a heading, and returns the first slot that differs, if there is one. */
 function checkHeading(heading, runs) {
   const ends = runs.map(({ snapshot }) => snapshot);
-  const isOver = ['upper', 'lower'].map((name) => !new RegExp(`${name} run has not|Neither run`).test(heading));
+  const isOver = ['upper', 'lower'].map(
+    (name) => !new RegExp(`${name} run has not|Neither run`).test(heading),
+  );
   for (const { snapshot, later } of runs.filter((_, side) => isOver[side]))
     for (const read of [getLog, getAnswers]) expect(read(later)).toEqual(read(snapshot));
   const logs = ends.map(getLog);
   const unequal = range(MAX_SLOT).filter((slot) => `${logs[0][slot]}` !== `${logs[1][slot]}`);
-  const differing = unequal.filter((slot) => logs.every((log, side) => isOver[side] || log[slot].length > 0));
+  const differing = unequal.filter((slot) =>
+    logs.every((log, side) => isOver[side] || log[slot].length > 0),
+  );
   const pairs = ends[0].facts.calls.flatMap((call) =>
     ends[1].facts.calls
-      .filter((twin) => ['clerk', 'id', 'op', 'key', 'value'].every((name) => twin[name] === call[name]))
+      .filter((twin) =>
+        ['clerk', 'id', 'op', 'key', 'value'].every((name) => twin[name] === call[name]),
+      )
       .map((twin) => [call, twin]),
   );
   const listPairsOf = (client) => pairs.filter(([call]) => formatAddress(call.clerk) === client);
@@ -150,48 +178,74 @@ function checkHeading(heading, runs) {
   }
 
   const readers = [
-    [/^(?:Slot|Instance) (\d+) gets ([^.]+) above, and ([^.]+) below\.(?: (\d+) later \w+ differs? too\.)?/, (slot, upper, lower, more = 0) => {
-      expect([Number(slot), Number(more)]).toEqual([differing[0], differing.length - 1]);
-      checkSlot(slot, 0, upper);
-      checkSlot(slot, 1, lower);
-    }],
-    [/^(?:Slot|Instance) (\d+) gets ([^.]+) (above|below)\./, (slot, text, place) => {
-      expect([Number(slot), differing]).toEqual([unequal[0], []]);
-      checkSlot(slot, place === 'above' ? 0 : 1, text);
-    }],
-    [/^(C\d)’s [^.]+ gets ([^.]+) above, and ([^.]+) below\./, (client, ...answers) => {
-      expect(listPairsOf(client).map((calls) => calls.map(describeAnswer))).toContainEqual(answers);
-      expect(answers[0]).not.toBe(answers[1]);
-      for (const [side, answer] of answers.entries()) if (answer === 'no reply') expect(isOver[side]).toBe(true);
-    }],
-    [/^(C\d)’s [^.]+ gets ([^.]+) (above|below)\./, (client, answer, place) => {
-      const side = place === 'above' ? 0 : 1;
-      const open = listPairsOf(client).filter((calls) => calls[1 - side].returnedAt === null && !isOver[1 - side]);
-      expect(open.map((calls) => describeAnswer(calls[side]))).toContain(answer);
-    }],
-    [/^The same values are chosen, but S(\d)’s store differs\. Its key “(\w+)” has ([^.]+) above, and ([^.]+) below\./, (server, key, ...held) => {
-      expect([unequal, isOver]).toEqual([[], [true, true]]);
-      expect(ends.map((end) => quote(getStores(end)[server - 1][key]))).toEqual(held);
-      expect(held[0]).not.toBe(held[1]);
-    }],
-    [/^Safety is violated (above|below), but not \w+\./, (place) =>
-      expect(ends.map(isHarmed)).toEqual([place === 'above', place === 'below'])],
-    [/^The outcome is the same in both runs\./, () => {
-      expect([unequal, isOver]).toEqual([[], [true, true]]);
-      for (const read of [getStores, isHarmed]) expect(read(ends[0])).toEqual(read(ends[1]));
-      for (const [call, twin] of pairs) expect(describeAnswer(call)).toBe(describeAnswer(twin));
-    }],
+    [
+      /^(?:Slot|Instance) (\d+) gets ([^.]+) above, and ([^.]+) below\.(?: (\d+) later \w+ differs? too\.)?/,
+      (slot, upper, lower, more = 0) => {
+        expect([Number(slot), Number(more)]).toEqual([differing[0], differing.length - 1]);
+        checkSlot(slot, 0, upper);
+        checkSlot(slot, 1, lower);
+      },
+    ],
+    [
+      /^(?:Slot|Instance) (\d+) gets ([^.]+) (above|below)\./,
+      (slot, text, place) => {
+        expect([Number(slot), differing]).toEqual([unequal[0], []]);
+        checkSlot(slot, place === 'above' ? 0 : 1, text);
+      },
+    ],
+    [
+      /^(C\d)’s [^.]+ gets ([^.]+) above, and ([^.]+) below\./,
+      (client, ...answers) => {
+        expect(listPairsOf(client).map((calls) => calls.map(describeAnswer))).toContainEqual(
+          answers,
+        );
+        expect(answers[0]).not.toBe(answers[1]);
+        for (const [side, answer] of answers.entries())
+          if (answer === 'no reply') expect(isOver[side]).toBe(true);
+      },
+    ],
+    [
+      /^(C\d)’s [^.]+ gets ([^.]+) (above|below)\./,
+      (client, answer, place) => {
+        const side = place === 'above' ? 0 : 1;
+        const open = listPairsOf(client).filter(
+          (calls) => calls[1 - side].returnedAt === null && !isOver[1 - side],
+        );
+        expect(open.map((calls) => describeAnswer(calls[side]))).toContain(answer);
+      },
+    ],
+    [
+      /^The same values are chosen, but S(\d)’s store differs\. Its key “(\w+)” has ([^.]+) above, and ([^.]+) below\./,
+      (server, key, ...held) => {
+        expect([unequal, isOver]).toEqual([[], [true, true]]);
+        expect(ends.map((end) => quote(getStores(end)[server - 1][key]))).toEqual(held);
+        expect(held[0]).not.toBe(held[1]);
+      },
+    ],
+    [
+      /^Safety is violated (above|below), but not \w+\./,
+      (place) => expect(ends.map(isHarmed)).toEqual([place === 'above', place === 'below']),
+    ],
+    [
+      /^The outcome is the same in both runs\./,
+      () => {
+        expect([unequal, isOver]).toEqual([[], [true, true]]);
+        for (const read of [getStores, isHarmed]) expect(read(ends[0])).toEqual(read(ends[1]));
+        for (const [call, twin] of pairs) expect(describeAnswer(call)).toBe(describeAnswer(twin));
+      },
+    ],
     [/^(The \w+ run has not|Neither run has) finished\./, () => {}],
   ];
   // Two requests that read alike are followed by their numbers, such as (C1.2).
-  for (let rest = heading.replace(/ \(C\d+\.\d+\)/g, ''); rest !== ''; ) {
+  for (let rest = heading.replace(/ \(C\d+\.\d+\)/g, ''); rest !== '';) {
     const [pattern, check] = readers.find(([one]) => one.test(rest)) ?? [];
     expect(pattern, rest).toBeDefined();
     const [sentence, ...parts] = pattern.exec(rest);
     check(...parts);
     rest = rest.slice(sentence.length).trim();
   }
-  if (differing.length > 0) expect(heading).toMatch(new RegExp(`(Slot|Instance) ${differing[0]} gets`));
+  if (differing.length > 0)
+    expect(heading).toMatch(new RegExp(`(Slot|Instance) ${differing[0]} gets`));
   return differing[0];
 }
 
@@ -226,7 +280,9 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
           const slot = checkHeading(heading, replayed) ?? upper.evidence.slot;
           expect([upper.evidence.slot, lower.evidence.slot]).toEqual([slot, slot]);
         } catch (cause) {
-          throw new Error(`Seed ${seed}, ${other}: ${heading} / ${upper.title} / ${lower.title}`, { cause });
+          throw new Error(`Seed ${seed}, ${other}: ${heading} / ${upper.title} / ${lower.title}`, {
+            cause,
+          });
         }
       }
       expect(state()).toBe(before);

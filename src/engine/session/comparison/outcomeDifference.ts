@@ -54,7 +54,9 @@ export function findOutcomeDifference(runs: Pair<PlayedRun>): OutcomeDifference 
     .filter(({ results }) => isDifferent(results));
   // What only the finished run is known to get is worth saying if nothing else differs.
   const hasKnown = [...allSlots, ...allAnswers].some(({ results }) => isKnown(results));
-  const slots = hasKnown ? allSlots.filter(({ results }) => isKnown(results)) : allSlots.slice(0, 1);
+  const slots = hasKnown
+    ? allSlots.filter(({ results }) => isKnown(results))
+    : allSlots.slice(0, 1);
   const answers = allAnswers.filter(({ results }) => !hasKnown || isKnown(results));
   const isOver = runs.every(({ isCutOff }) => !isCutOff);
   const databases = mapPair(ends, listStores);
@@ -95,7 +97,9 @@ function nameChosen(runs: Pair<PlayedRun>, slot: number): Results {
   function getName(value: Value): string {
     const [name, request] = [nameValue(value), decodeOperation(value)];
     const isAmbiguous = chosen.flat().some((one) => one !== value && nameValue(one) === name);
-    return request && isAmbiguous ? `${name} (${formatAddress(request.clerk)}.${request.id})` : name;
+    return request && isAmbiguous
+      ? `${name} (${formatAddress(request.clerk)}.${request.id})`
+      : name;
   }
   return mapPair(chosen, (own, other, side) => {
     const { isCutOff } = runs[side];
@@ -117,7 +121,8 @@ function pairCalls([upper, lower]: Pair<Snapshot>): readonly Pair<ClerkCall>[] {
 const nameCall = (call: ClerkCall): string =>
   `${formatAddress(call.clerk)}’s ${nameValue(encodeOperation(call))}`;
 
-const quote = (value: string | null): string => (value ? `“${formatShortValue(value)}”` : 'no value');
+const quote = (value: string | null): string =>
+  value ? `“${formatShortValue(value)}”` : 'no value';
 
 function nameAnswer({ op, result, returnedAt }: ClerkCall, { isCutOff }: PlayedRun): string | null {
   if (returnedAt === null) return isCutOff ? null : 'no reply';
@@ -128,7 +133,11 @@ function nameAnswer({ op, result, returnedAt }: ClerkCall, { isCutOff }: PlayedR
  * Returns the heading for two runs that choose and answer alike.
  * @param server a server whose store differs, if there is one
  */
-function describeEqualLogs(ends: Pair<Snapshot>, server: Address | undefined, chosen: string): string {
+function describeEqualLogs(
+  ends: Pair<Snapshot>,
+  server: Address | undefined,
+  chosen: string,
+): string {
   const [isAbove, isBelow] = mapPair(ends, ({ violations }) => getMainHarm(violations) !== null);
   if (isAbove !== isBelow)
     return `Safety is violated ${isAbove ? 'above, but not below' : 'below, but not above'}.`;

@@ -119,7 +119,8 @@ function* isCutOff(end: SessionState): Generator<number, boolean, void> {
   if (isUnscripted(scenario) && world.delivery === 'manual')
     return hasMessageInFlight(world, (to) => isRunning(world, to));
   const hasProposer =
-    !getProtocol(protocol).hasLeader && world.nodes.some(({ state }) => state && isProposing(state));
+    !getProtocol(protocol).hasLeader &&
+    world.nodes.some(({ state }) => state && isProposing(state));
   const isTrying = (hasBusyClient(world) || hasProposer) && !describeProgressObstacle(snapshot);
   for (const { eventIndex, before, after } of records.stepsAfter(length)) {
     if (isTrying || changesOutcome(before, after)) return true;

@@ -6,7 +6,14 @@ import { phrase, renderPhrase } from '#protocols/shared/phrase';
 import { nameNewValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
 import type { TracedMessage } from '../../history/runTrace.ts';
-import { cite, citeMessage, type Evidence, joinEvidence, NO_EVIDENCE, type Statement } from '../../narration/facts/evidence.ts';
+import {
+  cite,
+  citeMessage,
+  type Evidence,
+  joinEvidence,
+  NO_EVIDENCE,
+  type Statement,
+} from '../../narration/facts/evidence.ts';
 import { explainRun } from '../../narration/facts/explainRun.ts';
 import { findAttemptedSlot } from '../../narration/facts/openRound.ts';
 import { describeOpenedRound } from '../../narration/sentences/describeOpenedRound.ts';
@@ -35,7 +42,10 @@ interface Parting {
   readonly message: TracedMessage | undefined;
 }
 
-export function focusRuns(runs: Pair<DifferingRun>, { slots, call }: OutcomeDifference): Pair<RunFocus> {
+export function focusRuns(
+  runs: Pair<DifferingRun>,
+  { slots, call }: OutcomeDifference,
+): Pair<RunFocus> {
   const partings = mapPair(runs, findParting);
   const first = runs[0].ownActions.length > 0 || runs[1].ownActions.length === 0 ? 0 : 1;
   const { message, eventIndex } = partings[first];
@@ -92,12 +102,18 @@ function findFirstOwnMessage(own: PlayedRun, other: PlayedRun): TracedMessage | 
   );
   const identify = (one: TracedMessage | undefined): string =>
     JSON.stringify(one && [one.from, one.to, one.message, one.fate === 'dropped']);
-  return owns.find((one, index) => one.fate !== 'underWay' && identify(one) !== identify(others[index]));
+  return owns.find(
+    (one, index) => one.fate !== 'underWay' && identify(one) !== identify(others[index]),
+  );
 }
 
-const findReply = (messages: readonly TracedMessage[], call: ClerkCall): TracedMessage | undefined =>
+const findReply = (
+  messages: readonly TracedMessage[],
+  call: ClerkCall,
+): TracedMessage | undefined =>
   messages.find(
-    ({ message, fate }) => message.kind === 'reply' && fate === 'received' && isSameOperation(message, call),
+    ({ message, fate }) =>
+      message.kind === 'reply' && fate === 'received' && isSameOperation(message, call),
   );
 
 const isAboutSlot = ({ slot: own, holes = [] }: Evidence, slot: number): boolean =>
@@ -114,7 +130,12 @@ function describeSlot(end: SessionState, slot: number, lastStep: number): Statem
   const snapshot = end.records.snapshotAt(lastStep) ?? end.snapshot;
   const { adoption } = explainRun({ ...end, eventIndex: lastStep, snapshot }, slot);
   const [value, second] = listChosen(end.snapshot, slot);
-  if (!adoption?.promise || adoption.slot !== slot || adoption.value !== value || second !== undefined)
+  if (
+    !adoption?.promise ||
+    adoption.slot !== slot ||
+    adoption.value !== value ||
+    second !== undefined
+  )
     return cite(describeOpenedRound({ slot, lastStep }, end), {});
   const { from, to } = adoption.promise;
   const { position } = getProtocolLabels(snapshot.protocol);

@@ -13,7 +13,13 @@ import { getMessageNoun } from '../../narration/sentences/faultWords.ts';
 import { getMessageSlot, isHeartbeat } from '../../snapshot/messageTitles.ts';
 import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
 import type { SessionState } from '../state/state.ts';
-import { type Clause, describeAction, extendClause, joinClauses, toFaultClause } from './actionClauses.ts';
+import {
+  type Clause,
+  describeAction,
+  extendClause,
+  joinClauses,
+  toFaultClause,
+} from './actionClauses.ts';
 import { isAlsoDelivered } from './differentActions.ts';
 import { getOtherSide, mapPair, type Pair } from './pair.ts';
 import { followsScript, isScheduled, type PlayedRun } from './playRun.ts';
@@ -84,7 +90,9 @@ function listClauses(own: DifferingRun, other: DifferingRun): readonly Clause[] 
     const requests = `${actions.length} of the requests`;
     if (actions.length > MAX_NAMED_REQUESTS)
       return [[`${requests} are this run’s own`, `${requests} are not sent`]];
-    return actions.map((action) => extendClause(describeAction(action, own), describeMoment(action)));
+    return actions.map((action) =>
+      extendClause(describeAction(action, own), describeMoment(action)),
+    );
   });
 }
 
@@ -96,7 +104,9 @@ function createMomentDescriber(own: DifferingRun, other: DifferingRun): (action:
   // "S1 does not crash" would be false in a run in which S1 crashes and loses its disk.
   const getGist = (action: Action, run: PlayedRun): string =>
     describeAction(action, run)[0].replace(/ (and loses its|with an empty) disk$/, '');
-  const [owns, others] = mapPair([own, other], (run) => group(run.actions, (action) => getGist(action, run)));
+  const [owns, others] = mapPair([own, other], (run) =>
+    group(run.actions, (action) => getGist(action, run)),
+  );
   const unshared = new Set(other.ownActions);
   return (action) => {
     const { event, eventIndex } = action;

@@ -16,7 +16,9 @@ export function listOtherRuns(state: SessionState, history: UndoHistory): readon
   const origin = history.steps.undo.findLast(
     (step) => step.kind !== 'edit' && ids.includes(step.tree.current),
   );
-  const others = new Set<OtherRun>(origin && 'tree' in origin ? [origin.tree.current, ...ids] : ids);
+  const others = new Set<OtherRun>(
+    origin && 'tree' in origin ? [origin.tree.current, ...ids] : ids,
+  );
   if (!isOwnRun(scenario)) return [...others];
   if ([scenario.cluster, ...trace.rules].some(({ broken }) => broken.length > 0))
     others.add('bugs');

@@ -20,7 +20,8 @@ export function openRunToCompare(options = {}) {
     const call = { op, key: 'a', value, servers: servers ?? nodes.map(({ address }) => address) };
     act({ type: 'call', node: clerks[client].address, request: { type: 'call', call } });
   }
-  const compare = (other = listOthers()[0]) => runGeneratorToEnd(compareRuns(session, other, () => 0));
+  const compare = (other = listOthers()[0]) =>
+    runGeneratorToEnd(compareRuns(session, other, () => 0));
   return { session, state, act, send, listOthers, compare, finish: session.playback.finish };
 }
 
@@ -41,8 +42,11 @@ export function generateRunToCompare(protocol, kind, seed) {
   function request() {
     const { clerks, nodes } = state().snapshot.world;
     const op = pick(['put', 'append', 'get']);
-    const servers = getProtocol(protocol).hasLeader ? undefined : pick([undefined, [pick(nodes).address]]);
-    if (clerks.length > 0) send(op, op === 'get' ? '' : `v${++requestCount}`, pick(clerks.length), servers);
+    const servers = getProtocol(protocol).hasLeader
+      ? undefined
+      : pick([undefined, [pick(nodes).address]]);
+    if (clerks.length > 0)
+      send(op, op === 'get' ? '' : `v${++requestCount}`, pick(clerks.length), servers);
   }
   function disturb() {
     const faults = createFaults(() => state().snapshot.world, act, pick);

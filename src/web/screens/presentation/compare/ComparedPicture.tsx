@@ -8,7 +8,10 @@ import { useMediaQuery } from '../../../design-system/useMediaQuery.ts';
 import { LogGrid } from '../../../diagrams/log/view/LogGrid.tsx';
 import { SANDBOX_ROOM, type SharedRows } from '../../../diagrams/rowScale.ts';
 import { TimelineWithLog } from '../../../diagrams/TimelineWithLog.tsx';
-import { formatTimelineKey, placeTimelineKey } from '../../../diagrams/timeline/layout/timelineKey.ts';
+import {
+  formatTimelineKey,
+  placeTimelineKey,
+} from '../../../diagrams/timeline/layout/timelineKey.ts';
 import { Timeline, type TimelineDrawing } from '../../../diagrams/timeline/view/Timeline.tsx';
 import { buildComparedModels } from './comparedModels.ts';
 
@@ -48,7 +51,14 @@ export function ComparedPicture(props: ComparedPictureProps): ReactElement {
   );
   const renderLog = (rows?: SharedRows): ReactElement => (
     <div className="compare-diagram">
-      <LogGrid model={log} density="compact" wantsPanels showsAllHeld focusColumn={namedColumns[0]} {...{ rows, namedColumns }} />
+      <LogGrid
+        model={log}
+        density="compact"
+        wantsPanels
+        showsAllHeld
+        focusColumn={namedColumns[0]}
+        {...{ rows, namedColumns }}
+      />
     </div>
   );
   return (
@@ -56,7 +66,11 @@ export function ComparedPicture(props: ComparedPictureProps): ReactElement {
       {isStacked && renderTimeline()}
       {isStacked && renderLog()}
       {!isStacked && (
-        <TimelineWithLog log={measures} room={SANDBOX_ROOM} {...{ lanes, serverCount, renderTimeline, renderLog }} />
+        <TimelineWithLog
+          log={measures}
+          room={SANDBOX_ROOM}
+          {...{ lanes, serverCount, renderTimeline, renderLog }}
+        />
       )}
     </div>
   );
@@ -73,7 +87,9 @@ function ActionOutlines({ drawing, actions }: ActionOutlinesProps): ReactElement
   const faults = actions.filter(({ event }) => isFaultOrRepair(event));
   return labels
     .filter(({ request: { arrow, step } }) =>
-      faults.some(({ message, eventIndex }) => (message ? message.id === arrow?.id : !arrow && step === eventIndex)),
+      faults.some(({ message, eventIndex }) =>
+        message ? message.id === arrow?.id : !arrow && step === eventIndex,
+      ),
     )
     .map(({ request, box }) => (
       <span

@@ -18,7 +18,8 @@ export function ComparisonSheet({ ref, comparison }: ComparisonSheetProps): Reac
   const { heading, values, slots, stores, runs } = comparison;
   const [upperSigns, setUpperSigns] = useState('');
   const [lowerSigns, setLowerSigns] = useState('');
-  const hasOutlines = [slots, stores, ...runs.map(({ ownActions }) => ownActions)].flat().length > 0;
+  const hasOutlines =
+    [slots, stores, ...runs.map(({ ownActions }) => ownActions)].flat().length > 0;
   const signs = [hasOutlines ? 'outlined: differs' : '', upperSigns, lowerSigns];
   return (
     <div ref={ref} className="compare-sheet">

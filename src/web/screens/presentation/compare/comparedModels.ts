@@ -10,7 +10,11 @@ import type { LogHighlights } from '../../../diagrams/log/model/logSource.ts';
 import type { LogMeasures } from '../../../diagrams/log/sizes.ts';
 import type { LogGridModel } from '../../../diagrams/log/types.ts';
 import { buildCaptionedColumns } from '../../../diagrams/timeline/model/columns/captionedColumns.ts';
-import { buildFocusedTimeline, getFocusedLanes, ROUND_OPTIONS } from '../../../diagrams/timeline/model/focusedTimeline.ts';
+import {
+  buildFocusedTimeline,
+  getFocusedLanes,
+  ROUND_OPTIONS,
+} from '../../../diagrams/timeline/model/focusedTimeline.ts';
 import type { TimelineModel } from '../../../diagrams/timeline/types/timelineModel.ts';
 import { getLogMeasures, getLogSource } from '../../../panels/log/sandboxLog.ts';
 
@@ -40,8 +44,21 @@ export function buildComparedModels(
   const openSlot = comparison.slots[0];
   const timeline =
     picture === 'messages'
-      ? buildFocusedTimeline(source, { ...ROUND_OPTIONS, isBare: false, evidence, lastStep, openSlot })
-      : buildCaptionedColumns(source, picture, { slot, evidence, isPicked: true, isStill: true, showsRoles: isBesideLog, followsScript: comparison.runs.some(followsScript) });
+      ? buildFocusedTimeline(source, {
+          ...ROUND_OPTIONS,
+          isBare: false,
+          evidence,
+          lastStep,
+          openSlot,
+        })
+      : buildCaptionedColumns(source, picture, {
+          slot,
+          evidence,
+          isPicked: true,
+          isStill: true,
+          showsRoles: isBesideLog,
+          followsScript: comparison.runs.some(followsScript),
+        });
   const labels = getProtocolLabels(end.snapshot.protocol, vocabulary);
   const settings = { labels, toggled: {}, isDetailed: false };
   const edgeChoices = { ...NO_EDGE_CHOICES, draggedShare: LOG_SHARE };
@@ -57,7 +74,10 @@ export function buildComparedModels(
 }
 
 /** Outlines the stores that differ, and the cells that differ in slots with different outcomes. */
-function outlineDifferences({ runs, slots, stores }: Comparison, currentSlot: number): LogHighlights {
+function outlineDifferences(
+  { runs, slots, stores }: Comparison,
+  currentSlot: number,
+): LogHighlights {
   return {
     currentSlot,
     cell(server, slot) {
