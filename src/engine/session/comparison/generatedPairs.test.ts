@@ -60,7 +60,7 @@ const VERBS = {
   timeouts: /timeouts/,
   slow: /slows? down/,
   speedUp: /speeds? up/,
-  call: /^C\d (does not )?(send|queue|turn)|of the requests are|^S\d (does not )?proposes? /,
+  call: /^C\d (does not )?(send|queue|turn)|further requests are|^S\d (does not )?proposes? /,
 };
 const MESSAGE_KINDS = {
   prepare: /prepare|p1a/,

@@ -52,6 +52,7 @@ export function focusRuns(
   const slot =
     slots[0] ??
     (message && getMessageSlot(message.message)) ??
+    runs[first].end.trace.choices.find((one) => one.eventIndex > eventIndex)?.slot ??
     findAttemptedSlot({ trace: runs[first].end.trace, eventIndex }) ??
     runs[first].end.getCurrentSlot();
 
@@ -84,6 +85,9 @@ export function focusRuns(
 function findParting(run: DifferingRun, other: DifferingRun): Parting {
   const [action] = run.ownActions;
   if (action?.message) return action;
+  const [rival] = other.ownActions;
+  // The lack of a crash or a request is nothing that a picture could point at.
+  if (!action && rival && !rival.message) return { message: undefined, eventIndex: 0 };
   const message = findFirstOwnMessage(run, other);
   if (!action) return { message, eventIndex: message?.sentEventIndex ?? run.end.length };
   // A message that follows a crash is only one of its effects.

@@ -87,9 +87,9 @@ function listClauses(own: DifferingRun, other: DifferingRun): readonly Clause[] 
   }
   return series.flatMap(({ kind, actions }): readonly Clause[] => {
     if (kind === 'faults') return groupFaults(actions).map(toFaultClause);
-    const requests = `${actions.length} of the requests`;
+    const requests = `${actions.length} further requests`;
     if (actions.length > MAX_NAMED_REQUESTS)
-      return [[`${requests} are this run’s own`, `${requests} are not sent`]];
+      return [[`${requests} are sent`, `${requests} are not sent`]];
     return actions.map((action) =>
       extendClause(describeAction(action, own), describeMoment(action)),
     );

@@ -57,6 +57,7 @@ export function ComparedPicture(props: ComparedPictureProps): ReactElement {
         wantsPanels
         showsAllHeld
         focusColumn={namedColumns[0]}
+        revealColumn={comparison.slots.length > 0 ? namedColumns[0] : null}
         {...{ rows, namedColumns }}
       />
     </div>

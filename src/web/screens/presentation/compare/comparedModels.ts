@@ -41,7 +41,8 @@ export function buildComparedModels(
   const { slot } = evidence;
   const vocabulary = end.preferences.words;
   const source = { ...end, vocabulary };
-  const openSlot = comparison.slots[0];
+  // If no slot differs and nothing follows, the latest band has the point, such as a catch-up.
+  const openSlot = comparison.slots.length > 0 || lastStep < end.length ? slot : undefined;
   const timeline =
     picture === 'messages'
       ? buildFocusedTimeline(source, {
