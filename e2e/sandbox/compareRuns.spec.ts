@@ -114,6 +114,10 @@ test('Present offers it, and Escape returns to the presentation', async ({ page 
   await app.restartInTakeover();
   await app.button('Present').click();
   await expect(page.locator('.presentation-caption')).toBeVisible();
+  await page.setViewportSize({ width: 1260, height: 720 });
+  // The header still has one row.
+  const [compare, help] = [await app.button('Compare').boundingBox(), await app.button('Help').boundingBox()];
+  expect(help.y).toBeLessThan(compare.y + compare.height);
   await app.button('Compare').click();
   await expect(app.heading).toHaveText(TAKEOVER);
   await page.keyboard.press('Escape');
