@@ -7,7 +7,7 @@ import type { SlotState } from '#protocols/api/protocol';
 import type { ClusterCall, ClusterMessage } from '#protocols/api/world';
 import { getSlotState, isProposingInSlot } from '#protocols/registry/serverQueries';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
-import type { VocabularyName } from '#protocols/shared/vocabulary';
+import type { PreferredVocabulary } from '#protocols/shared/vocabulary';
 import { type Address, formatAddress } from '#simulator/address';
 import type { UntimedEvent } from '#simulator/events';
 import { type Envelope, findServer } from '#simulator/world';
@@ -70,7 +70,7 @@ export interface NextBallot {
 export function getNextBallot(
   snapshot: Snapshot,
   server: Address,
-  vocabulary: VocabularyName = 'papers',
+  vocabulary: PreferredVocabulary = 'papers',
 ): NextBallot {
   const { world } = snapshot;
   const state = findServer(world, server)?.state;
@@ -94,7 +94,7 @@ export function getNextBallot(
  * The phrase for a server that has decided, in each vocabulary. DSLabs says "chosen" for "decided",
  * but "has chosen" would suggest that the server picked the value.
  */
-const HAS_DECIDED: Readonly<Record<VocabularyName, string>> = {
+const HAS_DECIDED: Readonly<Record<PreferredVocabulary, string>> = {
   papers: 'has decided',
   dslabs: 'knows the choice',
 };
@@ -102,7 +102,7 @@ const HAS_DECIDED: Readonly<Record<VocabularyName, string>> = {
 function findObstacle(
   snapshot: Snapshot,
   server: Address,
-  vocabulary: VocabularyName,
+  vocabulary: PreferredVocabulary,
 ): string | null {
   const status = findServer(snapshot.world, server)?.status;
   if (status === 'crashed') return 'is down';

@@ -28,6 +28,7 @@ export function createProtocolLabels(
   return {
     papers: { ...VOCABULARIES.papers, ...own },
     dslabs: { ...VOCABULARIES.dslabs, ...own },
+    numbered: { ...VOCABULARIES.dslabs, ...own, name: 'numbered' },
   };
 }
 

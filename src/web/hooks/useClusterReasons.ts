@@ -1,3 +1,4 @@
+import { getVocabulary } from '#engine/session/state/vocabulary';
 import { useCallback } from 'react';
 import { explainMessage } from '#engine/narration/sentences/pointingReasons';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
@@ -15,7 +16,7 @@ export function useClusterReasons(slot: number): (target: ClusterTarget) => stri
   const snapshot = useSession((state) => state.snapshot);
   const eventIndex = useSession((state) => state.eventIndex);
   const { messages } = useSession((state) => state.trace);
-  const vocabulary = useSession((state) => state.preferences.words);
+  const vocabulary = useSession(getVocabulary);
   return useCallback(
     (target) => {
       if (target.kind === 'message') {

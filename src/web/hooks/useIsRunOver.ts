@@ -1,3 +1,4 @@
+import { isByHand } from '#engine/session/state/byHand';
 import { useEffect, useMemo, useState } from 'react';
 import { advanceSearch, type StopSearch, searchNextStop } from '#engine/narration/stops/stops';
 import { isBeTheNetwork } from '#engine/scenario/runKinds';
@@ -12,7 +13,8 @@ export function useIsRunOver(): boolean {
   // Only the end of a run can be its last stop. Looking ahead is too slow for every single step.
   const end = useSession((state) => {
     const { playing, eventIndex, length, captionTopic, lesson, snapshot, scenario } = state;
-    const isStep = captionTopic === 'event' && eventIndex > 0 && !isBeTheNetwork(scenario);
+    const isNetwork = isBeTheNetwork(scenario) || isByHand(state);
+    const isStep = captionTopic === 'event' && eventIndex > 0 && !isNetwork;
     const isAtEnd = !playing && eventIndex === length && lesson.stepping === 'events';
     return isAtEnd && !isStep ? snapshot : null;
   });

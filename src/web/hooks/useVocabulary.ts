@@ -1,19 +1,31 @@
+import { getVocabulary } from '#engine/session/state/vocabulary';
+import type { VocabularyName } from '#protocols/shared/vocabulary';
+import { showsRun } from '../services/url/urlOptions.ts';
 import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
 import { getProtocol, getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import type { ProtocolTraits } from '#protocols/api/protocol';
 import type { PhraseOrString } from '#protocols/shared/phrase';
 import { renderPhrase } from '#protocols/shared/phrase';
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
-import { useSession, useSessionPart } from './useSession.ts';
+import { isPageSession, useDiagramSession, useSession, useSessionPart } from './useSession.ts';
+
+/**
+ * Returns the vocabulary of the open run. A screen without a run, such as *Practice*, has the one
+ * that the user has selected, whichever run is open behind it.
+ */
+function useVocabulary(): VocabularyName {
+  const session = useDiagramSession();
+  const hasRun = !isPageSession(session) || showsRun(session.layout.getState().view);
+  return useSession((state) => (hasRun ? getVocabulary(state) : state.preferences.words));
+}
 
 /**
  * Returns the current protocol's terms in the vocabulary that the user has selected, such as that
  * of the papers or of DSLabs.
  */
 export function useProtocolTerms(): ProtocolLabels {
-  return useSession(({ snapshot, preferences }) =>
-    getProtocolLabels(snapshot.protocol, preferences.words),
-  );
+  const vocabulary = useVocabulary();
+  return useSession(({ snapshot }) => getProtocolLabels(snapshot.protocol, vocabulary));
 }
 
 export function useProtocolTraits(): ProtocolTraits {
@@ -25,7 +37,7 @@ export function useProtocolTraits(): ProtocolTraits {
  * selected.
  */
 export function usePhraseFormatter(): (phrase: PhraseOrString) => string {
-  const vocabulary = useSession(({ preferences }) => preferences.words);
+  const vocabulary = useVocabulary();
   return (phrase) => renderPhrase(phrase, vocabulary);
 }
 
@@ -34,6 +46,6 @@ export function usePhraseFormatter(): (phrase: PhraseOrString) => string {
  * re-renders when the user selects another Paxos terminology.
  */
 export function useNarrationLookup(): CurrentBranchReader['narrationAt'] {
-  useSession(({ preferences }) => preferences.words);
+  useVocabulary();
   return useSessionPart('record').narrationAt;
 }

@@ -95,7 +95,7 @@ function describeProgress(source: RunSource): Statement {
   if (nonVoters.length > 0) {
     const verb = nonVoters.length === 1 ? 'rejects' : 'reject';
     return cite(
-      `${leads}, but ${formatServers(nonVoters)} never promised its ballot and so ${verb} its accepts`,
+      phrase`${leads ?? ''}, but ${formatServers(nonVoters)} never promised its ballot and so ${verb} its accepts`,
       {},
     );
   }

@@ -47,6 +47,7 @@ export function narrateEvent(
 const NARRATION_CACHE: Readonly<Record<VocabularyName, WeakMap<EventSummary, EventNarration>>> = {
   papers: new WeakMap(),
   dslabs: new WeakMap(),
+  numbered: new WeakMap(),
 };
 
 export function narrateSummary(summary: EventSummary, vocabulary: VocabularyName): EventNarration {

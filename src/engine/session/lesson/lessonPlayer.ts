@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { QuizAnswer, QuizAnswers, QuizQuestion } from '../../history/questions.ts';
 import type { Scenario } from '../../scenario/format/index.ts';
-import { isOwnRun } from '../../scenario/runKinds.ts';
+import { isPresentedAsOwn } from '../state/byHand.ts';
 import { playToEnd } from '../playback/core/moves.ts';
 import type { SessionCore } from '../playback/core/sessionCore.ts';
 import type { PlaybackControls } from '../playback/playback.ts';
@@ -132,7 +132,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
   let hostDeck: HostDeck | null = null;
 
   const showsOwnRun = (): boolean =>
-    !hostDeck && !playlist.getState() && isOwnRun(store.getState().scenario);
+    !hostDeck && !playlist.getState() && isPresentedAsOwn(store.getState());
   const isInWhatIf = (): boolean =>
     store.getState().lesson.leftAtSlide !== null && !showsOwnRun() && !exercise.getAttempt();
   const hasWhatIfEnded = (): boolean => isInWhatIf() && whatIf.hasEnded();

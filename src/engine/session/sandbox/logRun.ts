@@ -1,5 +1,6 @@
 /* Creates and opens a run that starts from a log that the user typed into *Set up a log*. */
 
+import { keepingHand } from './byHand.ts';
 import { range } from 'd3-array';
 import { isJsonEqual } from '#lib/json';
 import type { ProtocolName } from '#protocols/api/settings';
@@ -84,7 +85,7 @@ export function openLogRun(session: Session, scenario: Scenario): void {
       : []),
   ];
   session.playback.pause();
-  session.open(scenario, null);
+  keepingHand(session, scenario, () => session.open(scenario, null));
   // The typed log is the user's work, so it is saved before any action.
   session.getHistory().noteChange();
   if (notes.length > 0) session.notices.showToast(notes.join(' '), setAside !== '');

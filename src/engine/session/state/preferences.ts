@@ -1,4 +1,4 @@
-import { VOCABULARIES, type VocabularyName } from '#protocols/shared/vocabulary';
+import { type PreferredVocabulary, VOCABULARIES } from '#protocols/shared/vocabulary';
 
 /** The user's preferences, which are saved between visits. */
 export interface Preferences {
@@ -7,7 +7,7 @@ export interface Preferences {
    * Which set of terms the UI uses for promised, accepted, chosen, decided and applied: the papers'
    * or that of DSLabs.
    */
-  readonly words: VocabularyName;
+  readonly words: PreferredVocabulary;
   /**
    * Whether single-letter keyboard shortcuts are enabled. WCAG 2.1.4 requires a way to turn them
    * off.

@@ -1,3 +1,4 @@
+import { isByHand } from '#engine/session/state/byHand';
 import type { ButtonHTMLAttributes } from 'react';
 import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
@@ -37,10 +38,11 @@ export function getButtonProps(
 }
 
 export function findAction(
-  { snapshot, scenario }: Pick<SessionState, 'snapshot' | 'scenario'>,
+  state: Pick<SessionState, 'snapshot' | 'scenario' | 'handBackTo'>,
   target: ClusterTarget,
 ): ClickAction | null {
-  const clicks = isBeTheNetwork(scenario) ? NETWORK_CLICKS : SANDBOX_CLICKS;
+  const { snapshot, scenario } = state;
+  const clicks = isBeTheNetwork(scenario) || isByHand(state) ? NETWORK_CLICKS : SANDBOX_CLICKS;
   return target.kind === 'message'
     ? clicks.atMessage(snapshot, target.id)
     : clicks.atServer(snapshot, target.server);

@@ -1,3 +1,4 @@
+import { getVocabulary } from '#engine/session/state/vocabulary';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import { findReply } from '#engine/narration/facts/ballots/contest';
 import type { Challenge } from '#engine/scenario/format/index';
@@ -118,7 +119,7 @@ function offerAfterArrival(
  */
 export function getTimelineMenu(session: Session, subject: TimelineMenuSubject | null): Menu {
   const { record, store } = session;
-  const { trace, preferences, eventIndex } = store.getState();
+  const { trace, eventIndex } = store.getState();
   if (subject?.kind === 'server') {
     const { server } = subject;
     return {
@@ -153,7 +154,7 @@ export function getTimelineMenu(session: Session, subject: TimelineMenuSubject |
   const { id, sentEventIndex } = message;
   const isDropped = getMessageFateAt(message, eventIndex) === 'dropped';
   return {
-    title: renderPhrase(getMessageTitleWithRoute(message), preferences.words),
+    title: renderPhrase(getMessageTitleWithRoute(message), getVocabulary(store.getState())),
     actions: [
       ...MESSAGE_COMMANDS,
       ...offer(isDropped ? SANDBOX_CLICKS.atPastMessage(record, message) : null),

@@ -1,3 +1,4 @@
+import { getVocabulary } from '#engine/session/state/vocabulary';
 import { useMemo } from 'react';
 import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
 import { useSession, useSessionPart } from '../../hooks/useSession.ts';
@@ -12,7 +13,7 @@ export function useTimelineSource(): TimelineSource {
   const trace = useSession((state) => state.trace);
   const eventIndex = useSession((state) => state.eventIndex);
   const snapshot = useSession((state) => state.snapshot);
-  const vocabulary = useSession((state) => state.preferences.words);
+  const vocabulary = useSession(getVocabulary);
   return useMemo(
     () => ({ records, scenario, trace, eventIndex, snapshot, vocabulary }),
     [records, scenario, trace, eventIndex, snapshot, vocabulary],

@@ -1,3 +1,5 @@
+import { takeOver } from '#engine/session/sandbox/byHand';
+import { canTakeOver } from '#engine/session/state/byHand';
 import { BE_THE_NETWORK_TITLE } from '#engine/scenario/beTheNetwork';
 import type { Scenario } from '#engine/scenario/format/index';
 import { isBeTheNetwork } from '#engine/scenario/runKinds';
@@ -49,7 +51,10 @@ export function offerExperiments(
     id: 'beTheNetwork',
     title: BE_THE_NETWORK_TITLE,
     summary: 'You deliver each message',
-    play: () => openBeTheNetwork(session, cluster.peers),
+    play() {
+      if (canTakeOver(session.store.getState().scenario)) takeOver(session);
+      else openBeTheNetwork(session, cluster.peers);
+    },
   };
   return [...scripted, beTheNetwork];
 }

@@ -1,3 +1,4 @@
+import { isPresentedAsOwn } from '#engine/session/state/byHand';
 import { COURSE_LESSONS, findLesson, findNamedVersion } from '#engine/scenario/course/course';
 import type { Scenario } from '#engine/scenario/format/index';
 import { ParseError } from '#engine/scenario/format/parseError';
@@ -202,7 +203,7 @@ export async function getCurrentPlaylist({
  */
 export function getPresentedPlaylist({ order, store }: PageSession): LoadedPlaylist {
   const { scenario, scenarioId } = store.getState();
-  const slides = isOwnRun(scenario) ? [] : getScenarioSlides(scenario, scenarioId);
+  const slides = isPresentedAsOwn(store.getState()) ? [] : getScenarioSlides(scenario, scenarioId);
   return order.getState() ?? { title: scenario.title, slides };
 }
 

@@ -22,7 +22,8 @@ export function recordFile(session: PageSession, title = ''): Recording {
   if (isAuthored(run.scenario) && !hasActed && !isLessonEdited(session))
     return recordAsWritten(run, title || undefined);
   const [picture, { axis }] = [getAskedPicture(state), state.lookBack];
-  const drawing = { ...(picture && { picture }), ...(axis && { axis }) };
+  const hand = state.handBackTo;
+  const drawing = { ...(picture && { picture }), ...(axis && { axis }), ...(hand && { hand }) };
   const options = {
     keepsMode: isBeTheNetwork(run.scenario),
     moment: { eventIndex: session.record.getCursor(), speed: state.speed, drawing },

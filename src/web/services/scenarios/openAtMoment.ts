@@ -28,7 +28,7 @@ export async function openAtMoment(session: Session, scenario: Scenario): Promis
  */
 function showAsSaved({ showDrawing, playback }: Session, scenario: Scenario): void {
   if (isAuthored(scenario) || !scenario.playback?.openAt) return;
-  const { picture = null, axis = null } = scenario.playback.openAt;
+  const { picture = null, axis = null, hand } = scenario.playback.openAt;
   playback.showPhaseCaption();
-  showDrawing({ picture, axis, round: null });
+  showDrawing({ picture, axis, hand, round: null });
 }

@@ -1,5 +1,6 @@
 /* Sentences for a run's closing caption that say what effect a duplicated message had. */
 
+import { toPhrase } from '#protocols/shared/phrase';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { encodeOperation } from '#protocols/shared/kv/index';
@@ -55,7 +56,7 @@ function describeArrivals(scope: OutcomeScope, traced: TracedMessage): Sentence 
   const copy = arrivals.find(isCopy);
   if (!copy || arrivals.length < 2) return null;
   const times = arrivals.length === 2 ? 'twice' : `${arrivals.length} times`;
-  const noun = getMessageCategory(message) === 'accepted' ? 'vote' : getMessageNoun(message);
+  const noun = getMessageCategory(message) === 'accepted' ? 'vote' : toPhrase(getMessageNoun(message));
   const receipt = phrase`${formatAddress(to)} received ${formatAddress(from)}’s ${noun} ${times}`;
   const effect = describeEffect(scope, copy);
   return cite(effect ? phrase`${receipt}, ${effect}` : receipt, {

@@ -131,7 +131,7 @@ export function describeStall({ run, snapshot, request }: OutcomeScope): Sentenc
     servers.some((to) => to !== from && isUp(world, to) && !isLinkCut(world.cuts, from, to)),
   );
   const cause = disruptor
-    ? `: ${formatAddress(disruptor)} can send its prepares, but cannot hear a majority`
+    ? phrase`: ${formatAddress(disruptor)} can send its prepares, but cannot hear a majority`
     : '';
   return cite(phrase`no request would be answered${cause}`, { server: disruptor ?? null });
 }

@@ -32,7 +32,7 @@ export interface RecordingOptions {
   readonly moment?: {
     readonly eventIndex: number;
     readonly speed: number;
-    readonly drawing?: Pick<NonNullable<ScenarioPlayback['openAt']>, 'picture' | 'axis'>;
+    readonly drawing?: Pick<NonNullable<ScenarioPlayback['openAt']>, 'picture' | 'axis' | 'hand'>;
   };
 }
 

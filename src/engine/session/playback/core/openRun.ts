@@ -19,8 +19,9 @@ export interface OpenRun {
 /**
  * Creates the state for a newly opened run, with one branch and an empty undo history.
  * @param onChange called when the user does, undoes or redoes something in the run
+ * @param isHalted see `createBranch`
  */
-export function createOpenRun(run: Run, onChange: () => void): OpenRun {
-  const [branch, history] = [createBranch(run), createUndoHistory(onChange)];
+export function createOpenRun(run: Run, onChange: () => void, isHalted: () => boolean): OpenRun {
+  const [branch, history] = [createBranch(run, isHalted), createUndoHistory(onChange)];
   return { branch, history, branchManager: createBranchManager(branch, history), lesson: null };
 }

@@ -3,6 +3,7 @@
  * have chosen.
  */
 
+import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { getSlotFacts } from '#engine/safety/recordFacts';
 import type { Snapshot } from '#engine/scenario/run';
 import { type SlideOptions, showsChosen } from '#engine/session/lesson/slideOptions';
@@ -21,7 +22,7 @@ export interface QuorumOptions {
   readonly slot: number;
   /** The options of the lesson slide that is being shown. Absent in the sandbox. */
   readonly slide?: SlideOptions;
-  readonly preferences: Pick<Preferences, 'words' | 'observer'>;
+  readonly preferences: Pick<Preferences, 'observer'> & { readonly words: VocabularyName };
   readonly quorums?: readonly (readonly Address[])[];
   /**
    * Whether the slide is asking the user a question. A majority's label then does not say what the

@@ -3,6 +3,7 @@
  * the timeline, the diagram focuses on the server, slot and messages that the caption is about.
  */
 
+import { getVocabulary } from '#engine/session/state/vocabulary';
 import { groups } from 'd3-array';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import { countSent } from '#engine/history/traceQueries';
@@ -41,7 +42,7 @@ import {
  * identity until it changes, so sources can be compared shallowly.
  */
 export interface ClusterSource
-  extends Pick<SessionState, 'scenario' | 'snapshot' | 'eventIndex' | 'trace' | 'preferences'> {
+  extends Pick<SessionState, 'scenario' | 'snapshot' | 'eventIndex' | 'trace' | 'preferences' | 'handBackTo'> {
   readonly records: CurrentBranchReader;
   readonly evidence: CaptionEvidence;
   readonly slot: number;
@@ -67,6 +68,7 @@ export function getClusterSource(state: SessionState, isBrief: boolean): Cluster
     eventIndex,
     trace,
     preferences,
+    handBackTo: state.handBackTo,
     records,
     evidence,
     // Unlike the state machine view, the cards can still show a slot that all servers have
@@ -82,7 +84,8 @@ export function getClusterSource(state: SessionState, isBrief: boolean): Cluster
 
 export function buildSandboxCluster(source: ClusterSource): ClusterModel {
   const { scenario, snapshot, slot, evidence, isSelected, isBrief, isAftermath } = source;
-  const { words, observer } = source.preferences;
+  const { observer } = source.preferences;
+  const words = getVocabulary(source);
   const isTopic = isSelected || evidence.slot === slot || !isEarlierRequest(snapshot, slot);
   const voters = findVotersOfChoice(snapshot, slot);
   const showsMajority = observer && evidence.kind === 'chosen' && evidence.slot === slot;

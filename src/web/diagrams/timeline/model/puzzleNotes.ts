@@ -87,7 +87,7 @@ function describeBrokenRule(
       [{ text: loss, tone: 'warning' }],
     ];
   }
-  const { applied } = VOCABULARIES[vocabulary];
+  const { applied } = VOCABULARIES[vocabulary === 'papers' ? 'papers' : 'dslabs'];
   return (records.recordAt(step)?.explanations ?? [])
     .flatMap((one) => describeDecision(one, applied))
     .slice(0, 1);

@@ -1,7 +1,7 @@
 import { type ReactElement, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
-import { isOwnRun } from '#engine/scenario/runKinds';
+import { isByHand, isPresentedAsOwn } from '#engine/session/state/byHand';
 import { RichText } from '../../../components/RichText.tsx';
 import { useLessonDraft } from '../../../hooks/useLessonDraft.ts';
 import { useSession, useSessionPart } from '../../../hooks/useSession.ts';
@@ -42,7 +42,8 @@ export function OffscreenSlide({ what, hasCaption, onReady }: OffscreenSlideProp
   const current = lesson.findLast(({ eventIndex }) => eventIndex <= slide.eventIndex);
   const text = hasEdits ? slide.text || current?.text : scriptedText;
   const hasPlaylist = useStore(useSessionPart('order')) !== null;
-  const isOwn = useSession(({ scenario }) => isOwnRun(scenario)) && !hasPlaylist && !hasEdits;
+  const isOwn = useSession(isPresentedAsOwn) && !hasPlaylist && !hasEdits;
+  const hasCards = useSession(isByHand);
   const isWhole = what === 'Presentation';
   const options = isWhole ? display.options : { ...display.options, ...ONLY_CLUSTER };
 
@@ -66,8 +67,8 @@ export function OffscreenSlide({ what, hasCaption, onReady }: OffscreenSlideProp
     <div ref={host} className="offscreen-sheet" inert aria-hidden="true">
       <Sheet>
         {hasCaption && caption && <SheetHeading>{caption}</SheetHeading>}
-        {isOwn && isWhole ? (
-          <RunPicture />
+        {isOwn && (isWhole || hasCards) ? (
+          <RunPicture isCluster={!isWhole} />
         ) : (
           <div className="slide-body">
             <SlideFigure {...display} options={options} />

@@ -11,7 +11,7 @@ import { isClerk } from '#protocols/api/clerkCalls';
 import { describeMessage } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot } from '#protocols/shared/ballot';
-import { renderPhrase, toPhrase } from '#protocols/shared/phrase';
+import { renderPhrase, toMessageName } from '#protocols/shared/phrase';
 import { formatAddress } from '#simulator/address';
 import { type Column, type ColumnMark, type ColumnsModel, LATE_MARK } from '../../types/columns.ts';
 import type { Journey, Label } from '../../types/marks.ts';
@@ -64,7 +64,7 @@ function listMessageColumns(
 ): readonly Column[] {
   const first = copies[0] as TracedMessage;
   const { name, ballot, reports } = describeMessage(first.message);
-  const title = renderPhrase(toPhrase(name), source.vocabulary);
+  const title = renderPhrase(toMessageName(name), source.vocabulary);
   const { value } = getJourney(first, source);
   const detail: Label = [
     ...(ballot ? [{ text: formatBallot(ballot) }] : []),

@@ -3,7 +3,7 @@ import { listBetween } from '#engine/history/traceQueries';
 import { getNotableKind } from '#engine/history/visibleChanges';
 import { describeMessage } from '#protocols/registry/presenters';
 import { type Ballot, formatBallot } from '#protocols/shared/ballot';
-import { renderPhrase, toPhrase } from '#protocols/shared/phrase';
+import { renderPhrase, toMessageName } from '#protocols/shared/phrase';
 import { type Address, formatAddress } from '#simulator/address';
 import type { Column, ColumnMark, ColumnsModel, Stretch } from '../../types/columns.ts';
 import type { Label } from '../../types/marks.ts';
@@ -86,7 +86,7 @@ function describeNews(
   if (!higher) return [];
   const ballot = formatBallot(higher);
   if (!drawn) return [[{ text: 'hears of' }], [{ text: ballot, tone: 'strong' }]];
-  const name = renderPhrase(toPhrase(describeMessage(drawn.message).name), vocabulary);
+  const name = renderPhrase(toMessageName(describeMessage(drawn.message).name), vocabulary);
   return [[{ text: name, tone: 'strong' }], [{ text: ballot }]];
 }
 

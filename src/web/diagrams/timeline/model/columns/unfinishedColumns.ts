@@ -3,6 +3,7 @@
  * because they failed or because they are still running.
  */
 
+import { nameMessageKind } from '#protocols/shared/numberMessages';
 import { groups } from 'd3-array';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import type { ProposalEvent } from '#engine/history/slotTrace';
@@ -249,7 +250,7 @@ function getPieceColumn(
   // A prepare carries no value, so none can be said to arrive with it.
   const isLatePrepare = isLate && phase?.kind === 'prepare';
   const chip: LabelPart =
-    hidesValue || isLatePrepare ? { text: 'prepare', tone: 'phase-1' } : getChip(source, value);
+    hidesValue || isLatePrepare ? { text: nameMessageKind('prepare', source.vocabulary), tone: 'phase-1' } : getChip(source, value);
 
   // A column says what was true when it ended, and nothing that a later piece brings about.
   const responses = listResponses(phase).filter(({ eventIndex }) => eventIndex <= lastStep);
