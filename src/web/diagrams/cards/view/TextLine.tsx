@@ -1,0 +1,16 @@
+import type { ReactNode } from 'react';
+import { ValueChip } from '../../../design-system/ValueChip.tsx';
+import type { Line } from '../types.ts';
+
+/** The parts of a line of text, for a parent that has the class `cards-line`. */
+export function TextLine({ line }: { readonly line: Line }): ReactNode {
+  return line.map(({ text, kind, isBad, isAtEnd, styleIndex = null }, index) => {
+    const key = `${index} ${kind}`;
+    if (kind === 'value') return <ValueChip key={key} text={text} styleIndex={styleIndex} />;
+    return (
+      <span key={key} data-kind={kind} data-bad={isBad || undefined} data-end={isAtEnd}>
+        {text}
+      </span>
+    );
+  });
+}
