@@ -30,13 +30,20 @@ test('every caption of generated runs has a shape that has been read', async () 
   await expect(`${[...shapes].sort().join('\n')}\n`).toMatchFileSnapshot('shapes.txt');
 }, 1_200_000);
 
-test('in the words of DSLabs, no caption has a word that only the papers use', () => {
-  const captions = [...collectCaptions(0, 'dslabs').keys()];
+test('in the words of DSLabs, no caption has a word that only the papers use, or is a tautology', () => {
+  const all = collectCaptions(0, 'dslabs');
+  const captions = [...all.keys()];
   const papersOnly = /\b(decid\w+|decisions?|appl(y|ies|ied|ying))\b/i;
   // Decided is also the name of a constant that the MIT lab's Status returns.
   const prose = captions.map((caption) => caption.replace(') returns Decided', ''));
   expect(prose.filter((caption) => papersOnly.test(caption))).toEqual([]);
   expect(captions.join()).toContain('majority-accepted');
+  const tautology = /majority[ ,][^.]*(so|got) [^.]*majority-accepted/i;
+  expect(captions.filter((caption) => tautology.test(caption))).toEqual([]);
+  // A lesson's what-if keeps the lesson's names for the messages.
+  const ofSandbox = [...all].filter(([, place]) => !place.includes('whatIfs'));
+  const unnumbered = /\bprepare\b|(?<!may|not|to|must|can) accept\b|’s promises?\b|promises (from|of)|“accepted”/;
+  expect(ofSandbox.filter(([caption]) => unnumbered.test(caption))).toEqual([]);
 });
 
 test.each([

@@ -1,5 +1,7 @@
 // Generated runs of every part of the page that words its own captions. Scripts' captions are left out.
 
+import { takeOver } from '#engine/session/sandbox/byHand';
+import { clickAtRandom } from '../engine/session/byHand.testkit.ts';
 import { getAvailableBugs } from '#engine/scenario/bugCatalogue';
 import { getBugLessonId } from '#engine/scenario/bugLesson';
 import {
@@ -160,6 +162,14 @@ function playNetworkGame({ session, state, look }, pick) {
   }
 }
 
+function playByHand({ session, look }, pick) {
+  takeOver(session);
+  for (let click = 0; click < 80; click++) {
+    look();
+    clickAtRandom(session, pick);
+  }
+}
+
 /**
  * Opens a random slide of a lesson, and drops a message or crashes a server there. It then steps
  * through the resulting branch (a what-if) to its end, and records each caption.
@@ -316,8 +326,8 @@ const GENERATORS = {
     run.byFrame(200);
   },
   beTheNetwork(open, { pick, protocol }) {
-    if (protocol !== 'basic') return;
-    for (let game = 0; game < 3; game++) playNetworkGame(open(), pick);
+    const play = { basic: playNetworkGame, multi: playByHand }[protocol];
+    for (let game = 0; play && game < 3; game++) play(open(), pick);
   },
   whatIfs(_open, context) {
     const lessons = listLessons(context.protocol);

@@ -5,6 +5,7 @@
  * in `uses.testkit.ts`, and shrinks to its own counterexample. `LAW_RUNS=500` searches deeper.
  */
 
+import { encodePlaceLink } from '../services/url/placeLink.ts';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { comparePositions } from '#engine/history/lessonDraft';
@@ -32,6 +33,8 @@ import {
   EDITS,
   EXERCISE_CONTROLS,
   EXERCISE_MOVES,
+  HAND_ACTIONS,
+  HAND_MOVES,
   LIBRARY_ACTIONS,
   LIBRARY_MOVES,
   LOG_ACTIONS,
@@ -342,6 +345,7 @@ const SANDBOX_LAWS: Record<string, Law> = {
   },
   async 'Go to end leaves no request queued in a sound cluster'(tab, [, n]) {
     tab.session.playback.setKeepSending(false);
+    tab.session.playback.handBack();
     if (n % 2 === 0) await perform(tab, 'sendMany', n / 2);
     await perform(tab, 'end');
     const { world } = tab.state().snapshot;
@@ -377,6 +381,29 @@ const SANDBOX_LAWS: Record<string, Law> = {
     }
     const [saved, own] = [opened, tab].map(({ session }) => session.record.snapshotAt(length));
     expect(digestWorld(saved)).toBe(digestWorld(own));
+  },
+};
+
+const getMode = ({ state }: Page) => [state().handBackTo, state().handBackTo && state().picture];
+
+const HAND_LAWS: Record<string, Law> = {
+  'Undo restores who is the network': undoRestores((tab) => tab.state().handBackTo),
+  'a reload keeps who is the network': reloadKeeps(getMode),
+  async 'a link, an embed and a file keep who is the network'(tab) {
+    const embeds = await getEmbedChoices(tab.session);
+    const embed = embeds.find(({ options }) => options.includes('run='));
+    for (const hash of [encodePlaceLink(tab.session).hash.slice(1), embed.options]) {
+      const opened = await openTestPage(hash);
+      expect([getMode(opened), getMoment(opened)]).toEqual([getMode(tab), getMoment(tab)]);
+    }
+    expect(getMode(await openSavedFile(tab))).toEqual(getMode(tab));
+  },
+  async 'while the user is the network, no move extends the run'(tab, _, more) {
+    await perform(tab, 'takeOver');
+    const { length } = tab.state();
+    for (const [name, n] of more) if (name in MOVES) await perform(tab, name, n);
+    await perform(tab, 'wait');
+    expect(tab.state().length).toBe(length);
   },
 };
 
@@ -593,6 +620,23 @@ const SETTINGS: readonly Setting[] = [
       ...LINK_LAWS,
       ...SANDBOX_LAWS,
     },
+  },
+  {
+    name: 'Be the network with multi',
+    async open() {
+      const tab = await openTab('#view=sandbox&protocol=multi');
+      await perform(tab, 'takeOver');
+      return tab;
+    },
+    actions: [ACTIONS, HAND_ACTIONS],
+    moves: MOVES,
+    others: { ...OTHERS, ...HAND_MOVES, writeOnExperiment: undefined, endDuel: undefined },
+    common: [
+      ['put', 'deliverWaiting', 'deliverWaiting', 'pressCard'],
+      ['put', 'letItPlay', 'wait', 'takeOver'],
+      ['setUpLog', 'pressCard', 'deliverWaiting'],
+    ],
+    laws: { ...UNDO_LAWS, ...RELOAD_LAWS, ...STORAGE_LAWS, ...LINK_LAWS, ...SANDBOX_LAWS, ...HAND_LAWS },
   },
   {
     name: 'a log that was set up',

@@ -3,6 +3,10 @@
  * `sessionLaws.test.ts` cover something new, add one entry to the table of its kind.
  */
 
+import { letItPlay, takeOver } from '#engine/session/sandbox/byHand';
+import { handleMessage } from '#engine/session/sandbox/networkRun';
+import { canTakeOver } from '#engine/session/state/byHand';
+import { pressNodeButton } from '../../engine/session/byHand.testkit.ts';
 import { PRESETS } from '#coursework/log-setup/presets';
 import {
   type DraftStop,
@@ -164,6 +168,21 @@ export const LIBRARY_MOVES = {
   pickCaller: (tab, n) => pickCaller(tab.session, server(tab, n)),
 } satisfies Record<string, Use>;
 
+/** The clicks on the row of cards. One press of *Undo* takes back each of them. */
+export const HAND_ACTIONS = {
+  deliverWaiting({ session, state }, n) {
+    const id = pick(state().snapshot.world.wires, n)?.id ?? 0;
+    handleMessage(session, n === 11 ? 'drop' : 'deliver', id);
+  },
+  pressCard: (tab, n) =>
+    canTakeOver(tab.state().scenario) && pressNodeButton(tab.session, server(tab, n), Math.floor(n / 4)),
+} satisfies Record<string, Use>;
+
+export const HAND_MOVES = {
+  takeOver: ({ session, state }) => canTakeOver(state().scenario) && takeOver(session),
+  letItPlay: ({ session }) => letItPlay(session),
+} satisfies Record<string, Use>;
+
 /** The action that starts a run from a preset log. One press of *Undo* takes it back. */
 export const LOG_ACTIONS = {
   setUpLog: ({ session }, n) =>
@@ -317,6 +336,8 @@ const USES = {
   ...ACTIONS,
   ...LIBRARY_ACTIONS,
   ...LIBRARY_MOVES,
+  ...HAND_ACTIONS,
+  ...HAND_MOVES,
   ...MOVES,
   ...OTHERS,
   ...EDITS,
