@@ -42,7 +42,8 @@ test('in the words of DSLabs, no caption has a word that only the papers use, or
   expect(captions.filter((caption) => tautology.test(caption))).toEqual([]);
   // A lesson's what-if keeps the lesson's names for the messages.
   const ofSandbox = [...all].filter(([, place]) => !place.includes('whatIfs'));
-  const unnumbered = /\bprepare\b|(?<!may|not|to|must|can) accept\b|’s promises?\b|promises (from|of)|“accepted”/;
+  const unnumbered =
+    /\bprepare\b|(?<!may|not|to|must|can) accept\b|’s promises?\b|promises (from|of)|“accepted”/;
   expect(ofSandbox.filter(([caption]) => unnumbered.test(caption))).toEqual([]);
 });
 

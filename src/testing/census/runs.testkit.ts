@@ -1,7 +1,5 @@
 // Generated runs of every part of the page that words its own captions. Scripts' captions are left out.
 
-import { takeOver } from '#engine/session/sandbox/byHand';
-import { clickAtRandom } from '../engine/session/byHand.testkit.ts';
 import { getAvailableBugs } from '#engine/scenario/bugCatalogue';
 import { getBugLessonId } from '#engine/scenario/bugLesson';
 import {
@@ -10,6 +8,7 @@ import {
   playExperiment,
 } from '#engine/session/experiments/experiments';
 import { getFeaturedBugs } from '#engine/session/experiments/featuredBugs';
+import { takeOver } from '#engine/session/sandbox/byHand';
 import {
   beginBallot,
   createNetworkScenario,
@@ -24,6 +23,7 @@ import { openRun } from '../engine/narration/clicks.testkit.ts';
 import { createFaults, createPicker } from '../engine/randomFaults.testkit.ts';
 import { createRandomLogScenario } from '../engine/randomLogs.testkit.ts';
 import { LESSON_IDS, loadBundled } from '../engine/scenario/catalogue.testkit.ts';
+import { clickAtRandom } from '../engine/session/byHand.testkit.ts';
 import { createLessonFixture } from '../engine/session/lessonPlayer.testkit.ts';
 
 const FRUITS = ['pear', 'plum', 'fig', 'lime', 'kiwi'];

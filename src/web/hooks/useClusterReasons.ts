@@ -1,6 +1,6 @@
-import { getVocabulary } from '#engine/session/state/vocabulary';
 import { useCallback } from 'react';
 import { explainMessage } from '#engine/narration/sentences/pointingReasons';
+import { getVocabulary } from '#engine/session/state/vocabulary';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { getServerView } from '#engine/snapshot/serverView';
 import { explainServer } from '../diagrams/cluster/model/serverReason.ts';

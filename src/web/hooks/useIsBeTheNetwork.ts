@@ -1,5 +1,5 @@
-import { isByHand } from '#engine/session/state/byHand';
 import { isBeTheNetwork } from '#engine/scenario/runKinds';
+import { isByHand } from '#engine/session/state/byHand';
 import { useSession } from './useSession.ts';
 
 export const useIsBeTheNetwork = (): boolean =>

@@ -1,7 +1,7 @@
-import { isByHand } from '#engine/session/state/byHand';
 import { useEffect, useMemo, useState } from 'react';
 import { advanceSearch, type StopSearch, searchNextStop } from '#engine/narration/stops/stops';
 import { isBeTheNetwork } from '#engine/scenario/runKinds';
+import { isByHand } from '#engine/session/state/byHand';
 import { usePageSession, useSession } from './useSession.ts';
 
 /**

@@ -1,12 +1,12 @@
-import { getVocabulary } from '#engine/session/state/vocabulary';
-import type { VocabularyName } from '#protocols/shared/vocabulary';
-import { showsRun } from '../services/url/urlOptions.ts';
 import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
+import { getVocabulary } from '#engine/session/state/vocabulary';
 import { getProtocol, getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import type { ProtocolTraits } from '#protocols/api/protocol';
 import type { PhraseOrString } from '#protocols/shared/phrase';
 import { renderPhrase } from '#protocols/shared/phrase';
 import type { ProtocolLabels } from '#protocols/shared/protocolLabels';
+import type { VocabularyName } from '#protocols/shared/vocabulary';
+import { showsRun } from '../services/url/urlOptions.ts';
 import { isPageSession, useDiagramSession, useSession, useSessionPart } from './useSession.ts';
 
 /**

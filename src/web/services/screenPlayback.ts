@@ -1,7 +1,7 @@
-import { isPresentedAsOwn } from '#engine/session/state/byHand';
 import type { Run } from '#engine/scenario/run';
 import { isLesson } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
+import { isPresentedAsOwn } from '#engine/session/state/byHand';
 import { DEFAULT_POLICY, type PlaybackPolicy } from '#engine/session/state/playerMachine';
 import { SANDBOX_SPEED } from '#engine/session/state/speed';
 import { isSandboxView, type LayoutStore, type PageView } from './layout.ts';
@@ -19,10 +19,14 @@ const POLICIES: Readonly<Partial<Record<PageView, PlaybackPolicy>>> = {
  * Keeps the playback policy in step with the screen that is shown. The policy decides, for example,
  * whether a run plays on after the user acts.
  */
-export function followScreenPolicy({ store, playback, lessonPlayer }: Session, layout: LayoutStore): void {
+export function followScreenPolicy(
+  { store, playback, lessonPlayer }: Session,
+  layout: LayoutStore,
+): void {
   function enter(view: PageView): void {
     // The editor and a lesson's slides play the run by themselves.
-    if (view === 'write' || (view === 'stage' && lessonPlayer.playlist.getState())) playback.handBack();
+    if (view === 'write' || (view === 'stage' && lessonPlayer.playlist.getState()))
+      playback.handBack();
     const presentsOwnRun = view === 'stage' && isPresentedAsOwn(store.getState());
     if (!isSandboxView(view) && !presentsOwnRun) playback.setKeepSending(false);
     // Only Details has the buttons to deliver messages.

@@ -1,7 +1,7 @@
-import { isPresentedAsOwn } from '#engine/session/state/byHand';
 import { addsClient, type CopiedAction, type Direction } from '#engine/history/undoHistory';
 import { isPuzzle } from '#engine/scenario/runKinds';
 import type { UserActions } from '#engine/session/playback/userActions';
+import { isPresentedAsOwn } from '#engine/session/state/byHand';
 import type { PageView } from './layout.ts';
 import { type ClientsSession, replayWithClients } from './saving/changeClients.ts';
 import type { RunSwitch } from './saving/switchRun.ts';
@@ -24,7 +24,8 @@ export function createPageUndo(
     const { undo, redo } = getHistory().steps;
     // Undo stops at the start of a puzzle or a presented lesson, so that one press too many does not leave it.
     const stopsAtStart =
-      isPuzzle(scenario) || (layout.getState().view === 'stage' && !isPresentedAsOwn(store.getState()));
+      isPuzzle(scenario) ||
+      (layout.getState().view === 'stage' && !isPresentedAsOwn(store.getState()));
     const canRestore = hasReplacedRun && !stopsAtStart && player !== 'loading';
     return { canUndo: undo.length > 0 || canRestore, canRedo: redo.length > 0 };
   }

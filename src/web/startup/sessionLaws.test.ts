@@ -5,7 +5,6 @@
  * in `uses.testkit.ts`, and shrinks to its own counterexample. `LAW_RUNS=500` searches deeper.
  */
 
-import { encodePlaceLink } from '../services/url/placeLink.ts';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { comparePositions } from '#engine/history/lessonDraft';
@@ -47,6 +46,7 @@ import {
 import { getEmbedChoices } from '../dialogs/share/embedSnippet.ts';
 import { getDeck } from '../screens/presentation/deck/deck.ts';
 import { recordFile } from '../services/saving/saveRecording.ts';
+import { encodePlaceLink } from '../services/url/placeLink.ts';
 import { selectionTargetSchema } from '../services/url/sessionLink.ts';
 
 type Step = readonly [name: UseName | 'reload', n: number];
@@ -636,7 +636,14 @@ const SETTINGS: readonly Setting[] = [
       ['put', 'letItPlay', 'wait', 'takeOver'],
       ['setUpLog', 'pressCard', 'deliverWaiting'],
     ],
-    laws: { ...UNDO_LAWS, ...RELOAD_LAWS, ...STORAGE_LAWS, ...LINK_LAWS, ...SANDBOX_LAWS, ...HAND_LAWS },
+    laws: {
+      ...UNDO_LAWS,
+      ...RELOAD_LAWS,
+      ...STORAGE_LAWS,
+      ...LINK_LAWS,
+      ...SANDBOX_LAWS,
+      ...HAND_LAWS,
+    },
   },
   {
     name: 'a log that was set up',

@@ -1,10 +1,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { QuizAnswer, QuizAnswers, QuizQuestion } from '../../history/questions.ts';
 import type { Scenario } from '../../scenario/format/index.ts';
-import { isPresentedAsOwn } from '../state/byHand.ts';
 import { playToEnd } from '../playback/core/moves.ts';
 import type { SessionCore } from '../playback/core/sessionCore.ts';
 import type { PlaybackControls } from '../playback/playback.ts';
+import { isPresentedAsOwn } from '../state/byHand.ts';
 import type { ExercisePlayer } from './exercisePlayer.ts';
 import {
   getLessonMove,

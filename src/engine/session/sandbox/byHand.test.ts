@@ -84,14 +84,20 @@ test('the captions say which slot waits, and what a new leader proposes', () => 
     deliver(({ kind }) => kind === 'p2b');
   }
   decide(2, 3);
-  expect(caption()).toBe('S2 now knows that a=x is decided in slot 2, but cannot apply it before slot 1.');
+  expect(caption()).toBe(
+    'S2 now knows that a=x is decided in slot 2, but cannot apply it before slot 1.',
+  );
   decide(1, 1);
-  expect(caption()).toBe('S2 now knows that a=x is decided in slot 1. It can also apply slot 2, which had to wait.');
+  expect(caption()).toBe(
+    'S2 now knows that a=x is decided in slot 1. It can also apply slot 2, which had to wait.',
+  );
   session.actions.undo();
   session.actions.undo();
   pressNodeButton(session, 3);
   deliver(({ kind, to }) => kind === 'p1a' && to === 1);
   deliver(({ kind }) => kind === 'p1b');
   session.updatePreferences({ words: 'dslabs' });
-  expect(caption()).toBe('S3 has P1Bs from S1 and S3, and leads. It fills slot 1 with a no-op and adopts a=x in slot 2.');
+  expect(caption()).toBe(
+    'S3 has P1Bs from S1 and S3, and leads. It fills slot 1 with a no-op and adopts a=x in slot 2.',
+  );
 });

@@ -1,6 +1,5 @@
 /* Creates and opens a run that starts from a log that the user typed into *Set up a log*. */
 
-import { keepingHand } from './byHand.ts';
 import { range } from 'd3-array';
 import { isJsonEqual } from '#lib/json';
 import type { ProtocolName } from '#protocols/api/settings';
@@ -16,6 +15,7 @@ import { getLogCell } from '../../snapshot/logCells.ts';
 import { getLeaders } from '../../snapshot/requestOutlook.ts';
 import type { Session } from '../session.ts';
 import { SANDBOX_SPEED } from '../state/speed.ts';
+import { keepingHand } from './byHand.ts';
 import {
   createNewRun,
   createSandboxScenario,

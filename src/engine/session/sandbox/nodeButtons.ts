@@ -27,15 +27,21 @@ export interface NodeButton {
 const BEATS_PER_RESEND = 3;
 
 /** Returns a node's buttons. Only a leader with an open slot has more than one. */
-export function listNodeButtons(run: Run, snapshot: Snapshot, node: Address): readonly NodeButton[] {
+export function listNodeButtons(
+  run: Run,
+  snapshot: Snapshot,
+  node: Address,
+): readonly NodeButton[] {
   const { world } = snapshot;
   const { status } = getNode(world, node);
   if (status === 'crashed') return [{ deed: 'restarts', events: [{ type: 'restart', node }] }];
   if (status === 'paused') return [{ deed: 'resumes', events: [{ type: 'resume', node }] }];
   const timers = world.timers.filter((one) => one.node === node).map(({ name }) => name);
   const fire = (timer: string): Event => ({ type: 'fire', node, timer });
-  const offer = (timer: string, button: Partial<NodeButton> & Pick<NodeButton, 'deed'>): NodeButton[] =>
-    timers.includes(timer) ? [{ events: [fire(timer)], ...button }] : [];
+  const offer = (
+    timer: string,
+    button: Partial<NodeButton> & Pick<NodeButton, 'deed'>,
+  ): NodeButton[] => (timers.includes(timer) ? [{ events: [fire(timer)], ...button }] : []);
 
   /** Returns the ids of the rules that would run each time, if the timer fired repeatedly. */
   function rehearse(timer: string, times: number): (readonly string[])[] {
@@ -48,7 +54,8 @@ export function listNodeButtons(run: Run, snapshot: Snapshot, node: Address): re
     });
   }
 
-  if (isClerk(node)) return timers.slice(0, 1).flatMap((timer) => offer(timer, { deed: 'retries' }));
+  if (isClerk(node))
+    return timers.slice(0, 1).flatMap((timer) => offer(timer, { deed: 'retries' }));
   switch (getServerView(snapshot, node, 1).leadership?.leaderStatus) {
     case 'following':
       return offer(CHECK_TIMER, { deed: 'times out', events: listTimeoutEvents(world, node) });

@@ -12,5 +12,7 @@ export function getVocabulary(
   state: Pick<SessionState, 'preferences' | 'scenario' | 'handBackTo'>,
 ): VocabularyName {
   const { words } = state.preferences;
-  return words === 'dslabs' && (isByHand(state) || !isAuthored(state.scenario)) ? 'numbered' : words;
+  return words === 'dslabs' && (isByHand(state) || !isAuthored(state.scenario))
+    ? 'numbered'
+    : words;
 }

@@ -1,7 +1,12 @@
 /* The captions of *Be the network* in Multi-Paxos, which describe the user's latest click. */
 
 import { joinPhrases, type PhraseOrString, phrase } from '#protocols/shared/phrase';
-import { formatServers, formatSlotRange, nameNewValue, nameValue } from '#protocols/shared/ruleText';
+import {
+  formatServers,
+  formatSlotRange,
+  nameNewValue,
+  nameValue,
+} from '#protocols/shared/ruleText';
 import type { RuleFacts } from '#simulator/actor';
 import { formatAddress } from '#simulator/address';
 import { cite, type Statement } from '../../narration/facts/evidence.ts';
@@ -39,7 +44,10 @@ function findFacts({ details }: EventSummary, rule: string): RuleFacts | undefin
  * Says what a new leader proposes in each open slot. Returns null if the event is no election, or
  * leaves no or many slots open.
  */
-function describeTakeover({ headline, details }: EventSummary, snapshot: Snapshot): PhraseOrString | null {
+function describeTakeover(
+  { headline, details }: EventSummary,
+  snapshot: Snapshot,
+): PhraseOrString | null {
   if (headline.rule !== 'leader.lead' || !('node' in headline)) return null;
   const steps = details.flatMap((item) => {
     if (!('because' in item)) return [];
@@ -70,7 +78,9 @@ function describeWait(summary: EventSummary): PhraseOrString | null {
   if (last > slot)
     return phrase`${knows}. It can also apply ${formatSlotRange(slot + 1, last)}, which had to wait.`;
   const hole = findFacts(summary, 'learner.hole');
-  return hole && !execution ? phrase`${knows}, but cannot apply it before slot ${Number(hole.hole)}.` : null;
+  return hole && !execution
+    ? phrase`${knows}, but cannot apply it before slot ${Number(hole.hole)}.`
+    : null;
 }
 
 /** Adds to the caption of a broken rule that the vote which a leader has counted was a rejection. */

@@ -23,7 +23,8 @@ export function clickAtRandom(session, pick, { keys = ['a'], values = [''] } = {
   const choice = waiting.length > 0 ? pick(60) : pick(11);
   const servers = nodes.map(({ address }) => address);
   const call = { op: 'put', key: pick(keys), value: pick(values) + eventIndex, servers };
-  if (choice < 4) act({ type: 'call', node: pick(clerks).address, request: { type: 'call', call } });
+  if (choice < 4)
+    act({ type: 'call', node: pick(clerks).address, request: { type: 'call', call } });
   else if (choice < 8 || (choice === 9 && status !== 'up')) pressNodeButton(session, node, pick(2));
   else if (choice === 8) pressNodeButton(session, pick(clerks).address);
   else if (choice === 9) act({ type: 'crash', node, storage: 'kept' });

@@ -3,10 +3,6 @@
  * `sessionLaws.test.ts` cover something new, add one entry to the table of its kind.
  */
 
-import { letItPlay, takeOver } from '#engine/session/sandbox/byHand';
-import { handleMessage } from '#engine/session/sandbox/networkRun';
-import { canTakeOver } from '#engine/session/state/byHand';
-import { pressNodeButton } from '../../engine/session/byHand.testkit.ts';
 import { PRESETS } from '#coursework/log-setup/presets';
 import {
   type DraftStop,
@@ -24,8 +20,11 @@ import {
 } from '#engine/session/drafts/editDraft';
 import { setDraftStop } from '#engine/session/drafts/setDraftStop';
 import { applyRemedy } from '#engine/session/playback/userActions';
+import { letItPlay, takeOver } from '#engine/session/sandbox/byHand';
 import { openLogRun } from '#engine/session/sandbox/logRun';
+import { handleMessage } from '#engine/session/sandbox/networkRun';
 import { openNewRun, startOver } from '#engine/session/sandbox/newRun';
+import { canTakeOver } from '#engine/session/state/byHand';
 import { chooseRoute, getRoute, getSender } from '#engine/session/state/requestOptions';
 import { getHoldUp } from '#engine/session/views/holdUp';
 import { addClient } from '../../../web/panels/key-value/addClient.ts';
@@ -46,6 +45,7 @@ import { LINK_COMMANDS } from '../../../web/services/commands/linkCommands.ts';
 import { offerExperiments } from '../../../web/services/commands/offeredExperiments.ts';
 import { getPageCommand, type PageCommandId } from '../../../web/services/commands/pageCommands.ts';
 import { buildScenario } from '../../engine/randomLogs.testkit.ts';
+import { pressNodeButton } from '../../engine/session/byHand.testkit.ts';
 import type { Tab } from './tab.testkit.ts';
 
 /**
@@ -175,7 +175,8 @@ export const HAND_ACTIONS = {
     handleMessage(session, n === 11 ? 'drop' : 'deliver', id);
   },
   pressCard: (tab, n) =>
-    canTakeOver(tab.state().scenario) && pressNodeButton(tab.session, server(tab, n), Math.floor(n / 4)),
+    canTakeOver(tab.state().scenario) &&
+    pressNodeButton(tab.session, server(tab, n), Math.floor(n / 4)),
 } satisfies Record<string, Use>;
 
 export const HAND_MOVES = {

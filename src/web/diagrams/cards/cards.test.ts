@@ -63,7 +63,9 @@ function checkRow(referee, server, { slot, line, isChosen }) {
   expect(pickTexts(line, 'value')).toEqual(value ? [formatValueLabel(value)] : []);
   expect(isChosen).toBe(Boolean(value && !decision && referee.chosen.get(slot) === value));
   const isCounting = server.term?.majority && value && vote?.value === value;
-  expect(pickTexts(line, 'vote')).toEqual(nameServers((isCounting && server.term.votes.get(slot)) || []));
+  expect(pickTexts(line, 'vote')).toEqual(
+    nameServers((isCounting && server.term.votes.get(slot)) || []),
+  );
 }
 
 function listDeeds({ isUp, term, decided }) {
@@ -81,7 +83,9 @@ function checkCard(referee, server, card) {
   // A rejection takes the tally's place for one event.
   const hasTally = term && !term.majority && card.latest !== 'rejected';
   expect(pickTexts(card.promise, 'vote')).toEqual(nameServers(hasTally ? term.promises : []));
-  expect(card.buttons.map(({ name }) => name)).toEqual(listDeeds(server).map((deed) => `S${server.id} ${deed}`));
+  expect(card.buttons.map(({ name }) => name)).toEqual(
+    listDeeds(server).map((deed) => `S${server.id} ${deed}`),
+  );
   for (const row of card.rows) checkRow(referee, server, row);
   // A request that is in the log twice is applied once.
   const applied = [...new Set(referee.listApplied(server))].map(formatValueLabel);
@@ -162,7 +166,12 @@ test.for(range(scaleCount(16)))(
       checkInboxes(referee, state().snapshot.world.cuts, cards, layout);
       checkMajority(referee, cards);
       for (const { card, box } of layout.servers)
-        for (const line of [card.banner, card.promise, card.foot, ...card.rows.map((row) => row.line)])
+        for (const line of [
+          card.banner,
+          card.promise,
+          card.foot,
+          ...card.rows.map((row) => row.line),
+        ])
           expect(getLineWidth(line), readLine(line)).toBeLessThanOrEqual(box.width);
       const { ended, posted } = session.record.recordAt(noted);
       if (before && ended && hasMoved) {
@@ -212,12 +221,18 @@ test('an election marks its majority, and the vote that the new leader did not h
   deliver('p2a', 2, 1, 2);
   elect(3, 1);
   expect(model().servers.map(({ isInMajority }) => isInMajority)).toEqual([true, false, true]);
-  expect(card(2).rows.map(({ line }) => readLine(line).includes('unknown to S3'))).toEqual([true, false]);
+  expect(card(2).rows.map(({ line }) => readLine(line).includes('unknown to S3'))).toEqual([
+    true,
+    false,
+  ]);
   expect(readLine(card(2).head)).toBe('S2 thinks it leads');
 });
 
 test('a miscounted rejection names both ballots, and is marked at both servers', () => {
-  const { session, put, deliver, elect, model, card, caption } = openByHand({ peers: 5 }, 'numbered');
+  const { session, put, deliver, elect, model, card, caption } = openByHand(
+    { peers: 5 },
+    'numbered',
+  );
   session.actions.perform({ type: 'rules', broken: ['late-rejections'] }, '');
   elect(4, 1, 2);
   put();

@@ -39,7 +39,8 @@ export function createReferee(count) {
     const isCurrent = term && rank(message.ballot) === rank(term.ballot);
     if (message.kind === 'p1a') promise(server, message.ballot);
     if (message.kind === 'p2a') vote(server, message);
-    if (message.kind === 'p2b' && isCurrent && message.accepted) term.votes.get(message.slot)?.add(from);
+    if (message.kind === 'p2b' && isCurrent && message.accepted)
+      term.votes.get(message.slot)?.add(from);
     if (message.kind !== 'p1b' || !isCurrent) return;
     term.promises.add(from);
     if (isMajority(term.promises)) term.majority ??= [...term.promises];
@@ -80,7 +81,8 @@ export function createReferee(count) {
   }
 
   const isOlder = ({ ballot, promised }) =>
-    ballot !== undefined && servers.some((one) => rank(one.promised) > Math.max(rank(ballot), rank(promised)));
+    ballot !== undefined &&
+    servers.some((one) => rank(one.promised) > Math.max(rank(ballot), rank(promised)));
 
   const isRefusal = ({ kind, ballot, promised, accepted }) =>
     accepted === false || (kind === 'p1b' && rank(promised) !== rank(ballot));

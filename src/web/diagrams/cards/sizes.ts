@@ -6,7 +6,12 @@ export const SLOT_LINES = 4;
 export const HEIGHTS = { banner: 1.45, head: 1.55, promise: 1.5, row: 1.4, foot: 1.35, buttons: 2 };
 
 export const CARD_HEIGHT =
-  HEIGHTS.banner + HEIGHTS.head + HEIGHTS.promise + SLOT_LINES * HEIGHTS.row + HEIGHTS.foot + HEIGHTS.buttons;
+  HEIGHTS.banner +
+  HEIGHTS.head +
+  HEIGHTS.promise +
+  SLOT_LINES * HEIGHTS.row +
+  HEIGHTS.foot +
+  HEIGHTS.buttons;
 
 /** The height of an inbox's title, and the distance from one waiting message to the next. */
 export const INBOX_TITLE = 1.55;

@@ -1,7 +1,7 @@
-import { isByHand } from '#engine/session/state/byHand';
 import type { ButtonHTMLAttributes } from 'react';
 import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
+import { isByHand } from '#engine/session/state/byHand';
 import type { SessionState } from '#engine/session/state/state';
 import type { ClusterTarget } from '../../diagrams/cluster/types.ts';
 import type { ClickAction } from '../../services/clicks/clickActions.ts';

@@ -1,8 +1,8 @@
 import { Play } from 'lucide-react';
-import { letItPlay } from '#engine/session/sandbox/byHand';
-import { useIsByHand } from '../../hooks/useIsBeTheNetwork.ts';
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
+import { letItPlay } from '#engine/session/sandbox/byHand';
+import { useIsByHand } from '../../hooks/useIsBeTheNetwork.ts';
 import { usePageSession } from '../../hooks/useSession.ts';
 import { SendingSwitch } from './SendingSwitch.tsx';
 

@@ -1,8 +1,8 @@
-import { getVocabulary } from '#engine/session/state/vocabulary';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import { findReply } from '#engine/narration/facts/ballots/contest';
 import type { Challenge } from '#engine/scenario/format/index';
 import type { Session } from '#engine/session/session';
+import { getVocabulary } from '#engine/session/state/vocabulary';
 import { getMessageTitleWithRoute } from '#engine/snapshot/messageTitles';
 import type { SelectionTarget } from '#engine/snapshot/selectionTarget';
 import { clamp } from '#lib/geometry';

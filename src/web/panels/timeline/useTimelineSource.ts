@@ -1,5 +1,5 @@
-import { getVocabulary } from '#engine/session/state/vocabulary';
 import { useMemo } from 'react';
+import { getVocabulary } from '#engine/session/state/vocabulary';
 import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
 import { useSession, useSessionPart } from '../../hooks/useSession.ts';
 

@@ -1,5 +1,3 @@
-import { takeOver } from '#engine/session/sandbox/byHand';
-import { canTakeOver } from '#engine/session/state/byHand';
 import { BE_THE_NETWORK_TITLE } from '#engine/scenario/beTheNetwork';
 import type { Scenario } from '#engine/scenario/format/index';
 import { isBeTheNetwork } from '#engine/scenario/runKinds';
@@ -10,8 +8,10 @@ import {
   getExperiments,
   playExperiment,
 } from '#engine/session/experiments/experiments';
+import { takeOver } from '#engine/session/sandbox/byHand';
 import { createNetworkScenario } from '#engine/session/sandbox/networkRun';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
+import { canTakeOver } from '#engine/session/state/byHand';
 import { isJsonEqual } from '#lib/json';
 import type { ClusterSettings } from '#protocols/api/settings';
 import { showPanel } from '../layout.ts';

@@ -1,4 +1,3 @@
-import { isPresentedAsOwn } from '#engine/session/state/byHand';
 import { COURSE_LESSONS, findLesson, findNamedVersion } from '#engine/scenario/course/course';
 import type { Scenario } from '#engine/scenario/format/index';
 import { ParseError } from '#engine/scenario/format/parseError';
@@ -20,6 +19,7 @@ import {
   isRunSlide,
   type LoadedSlide,
 } from '#engine/session/lesson/playlistSlides';
+import { isPresentedAsOwn } from '#engine/session/state/byHand';
 import type { Problem } from '#engine/session/state/state';
 import type { PageSession } from '../pageSession.ts';
 import type { ScenarioLoadResult } from '../scenarios/loadScenario.ts';

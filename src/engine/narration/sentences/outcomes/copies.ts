@@ -1,10 +1,9 @@
 /* Sentences for a run's closing caption that say what effect a duplicated message had. */
 
-import { toPhrase } from '#protocols/shared/phrase';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { encodeOperation } from '#protocols/shared/kv/index';
-import { type Phrase, phrase } from '#protocols/shared/phrase';
+import { type Phrase, phrase, toPhrase } from '#protocols/shared/phrase';
 import { nameValue } from '#protocols/shared/ruleText';
 import { formatAddress } from '#simulator/address';
 import { getMessageFateAt, type TracedMessage } from '../../../history/runTrace.ts';
@@ -56,7 +55,8 @@ function describeArrivals(scope: OutcomeScope, traced: TracedMessage): Sentence 
   const copy = arrivals.find(isCopy);
   if (!copy || arrivals.length < 2) return null;
   const times = arrivals.length === 2 ? 'twice' : `${arrivals.length} times`;
-  const noun = getMessageCategory(message) === 'accepted' ? 'vote' : toPhrase(getMessageNoun(message));
+  const noun =
+    getMessageCategory(message) === 'accepted' ? 'vote' : toPhrase(getMessageNoun(message));
   const receipt = phrase`${formatAddress(to)} received ${formatAddress(from)}’s ${noun} ${times}`;
   const effect = describeEffect(scope, copy);
   return cite(effect ? phrase`${receipt}, ${effect}` : receipt, {

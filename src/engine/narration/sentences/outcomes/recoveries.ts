@@ -198,7 +198,9 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
       { server: behind.server, slot: behind.missed.at(-1) ?? null, state: 'cells' },
     );
   if (catchUps.length === 1 && hasProposedNoOps(scope, first)) {
-    const promises = source.server ? phrase`${formatAddress(source.server)}’s promises` : phrase`the promises`;
+    const promises = source.server
+      ? phrase`${formatAddress(source.server)}’s promises`
+      : phrase`the promises`;
     return cite(
       phrase`${formatAddress(server)} caught up on ${slots}: it proposed no-ops, but ${promises} brought the chosen values`,
       evidence,

@@ -9,7 +9,11 @@ import type { Stay } from '../types.ts';
  * If no place is free, a new message takes that of a minor message or else of the oldest one, which
  * then waits for the next free place. A minor message takes nobody's place, except in its series.
  */
-export function assignPlaces(stays: readonly Stay[], count: number, now: number): readonly (number | null)[] {
+export function assignPlaces(
+  stays: readonly Stay[],
+  count: number,
+  now: number,
+): readonly (number | null)[] {
   const places: (Stay | null)[] = Array.from({ length: count }, () => null);
   let folded: Stay[] = [];
   const findSeries = ({ series }: Stay): number =>
@@ -24,13 +28,18 @@ export function assignPlaces(stays: readonly Stay[], count: number, now: number)
   function add(stay: Stay): void {
     const others = stay.isMinor ? [] : places.filter((other) => other !== null);
     const weakest = least(others, (a, b) => Number(b.isMinor) - Number(a.isMinor) || a.id - b.id);
-    const choices = [findSeries(stay), places.indexOf(null), weakest ? places.indexOf(weakest) : -1];
+    const choices = [
+      findSeries(stay),
+      places.indexOf(null),
+      weakest ? places.indexOf(weakest) : -1,
+    ];
     put(stay, choices.find((place) => place >= 0) ?? -1);
   }
 
   /** Frees the places of the messages that ended before this event, and gives them to folded ones. */
   function clear(event: number): void {
-    for (const [place, stay] of places.entries()) if (stay && stay.until < event) places[place] = null;
+    for (const [place, stay] of places.entries())
+      if (stay && stay.until < event) places[place] = null;
     folded = folded.filter(({ until }) => until >= event);
     while (places.includes(null)) {
       const entitled = folded.filter((stay) => findSeries(stay) < 0);

@@ -19,7 +19,8 @@ const USUAL_VALUE_WIDTH = 9;
 const ELLIPSIS: Part = { text: '…', kind: 'term' };
 
 const getPartWidth = ({ text, kind }: Part): number =>
-  getTextWidth(text) * (['term', 'slot', 'flag'].includes(kind) ? REGULAR : 1) + (PADDINGS[kind] ?? 0);
+  getTextWidth(text) * (['term', 'slot', 'flag'].includes(kind) ? REGULAR : 1) +
+  (PADDINGS[kind] ?? 0);
 
 export const getLineWidth = (line: Line): number =>
   sum(line, getPartWidth) + PART_GAP * (line.length - 1) + 2 * LINE_PADDING;
@@ -35,7 +36,8 @@ export function fitLine(line: Line, width: number): Line {
 
   function shorten(kind: Part['kind'], getText: (whole: Part, now: Part) => string): void {
     for (const [i, part] of line.entries())
-      if (part.kind === kind && getExcess() > 0) parts[i] = { ...part, text: getText(part, parts[i] as Part) };
+      if (part.kind === kind && getExcess() > 0)
+        parts[i] = { ...part, text: getText(part, parts[i] as Part) };
   }
 
   shorten('value', ({ text }) => fitEntryLabel(text, USUAL_VALUE_WIDTH));
@@ -43,12 +45,17 @@ export function fitLine(line: Line, width: number): Line {
   shorten('value', (whole, now) => fitEntryLabel(whole.text, getTextWidth(now.text) - getExcess()));
   // The servers of one tally must be written alike.
   if (getExcess() > 0)
-    parts = parts.map((part) => (part.kind === 'vote' ? { ...part, text: part.short ?? '' } : part));
+    parts = parts.map((part) =>
+      part.kind === 'vote' ? { ...part, text: part.short ?? '' } : part,
+    );
   parts = parts.filter(({ text }) => text);
   while (getExcess() > 0) {
     const end = parts.findIndex(({ isAtEnd }) => isAtEnd);
     const optional = parts.findLastIndex(({ isOptional }) => isOptional);
-    const last = optional >= 0 ? optional : parts.findLastIndex((part, i) => part !== ELLIPSIS && (end < 0 || i < end));
+    const last =
+      optional >= 0
+        ? optional
+        : parts.findLastIndex((part, i) => part !== ELLIPSIS && (end < 0 || i < end));
     if (last < 0) break;
     parts = parts.flatMap((part, i) => (i === last ? ELLIPSIS : part === ELLIPSIS ? [] : part));
   }

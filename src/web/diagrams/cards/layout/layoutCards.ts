@@ -1,6 +1,14 @@
 import { type Box, clamp, type Point, type Size } from '#lib/geometry';
 import { CARD_HEIGHT, HEIGHTS, INBOX_TITLE, KEY_SCALE, MESSAGE_PITCH } from '../sizes.ts';
-import type { CardsLayout, CardsModel, Inbox, NodeCard, PlacedInbox, PlacedNode, ServerCard } from '../types.ts';
+import type {
+  CardsLayout,
+  CardsModel,
+  Inbox,
+  NodeCard,
+  PlacedInbox,
+  PlacedNode,
+  ServerCard,
+} from '../types.ts';
 import { assignPlaces } from './assignPlaces.ts';
 import { fitLine, getLineWidth } from './fitLine.ts';
 
@@ -26,7 +34,8 @@ const [MIN_PLACES, MAX_PLACES] = [3, 9];
 /** A crashed server can receive nothing, so its other messages are folded. */
 const PLACES_WHILE_DOWN = 2;
 /** The height for which the text is sized, which leaves four places. */
-const USUAL_HEIGHT = ARROW_HEIGHT + CARD_HEIGHT + INBOX_TITLE + 4 * MESSAGE_PITCH + CLIENT_HEIGHT + KEY_HEIGHT;
+const USUAL_HEIGHT =
+  ARROW_HEIGHT + CARD_HEIGHT + INBOX_TITLE + 4 * MESSAGE_PITCH + CLIENT_HEIGHT + KEY_HEIGHT;
 const MAX_GROWTH = 2.4;
 
 /**
@@ -96,7 +105,11 @@ export function layoutCards(model: CardsModel, size: Size, minFontSize: number):
     const y = (CLIENT_HEIGHT - MESSAGE_HEIGHT) / 2;
     const place = { x: 0, y, width: replyWidth, height: MESSAGE_HEIGHT };
     const beside = { ...cell, x: cell.x + CLIENT_LABEL + GAP, width: replyWidth + FOLD_WIDTH };
-    return { card, box: { ...cell, width: CLIENT_LABEL }, inbox: placeInbox(card.inbox, beside, [place]) };
+    return {
+      card,
+      box: { ...cell, width: CLIENT_LABEL },
+      inbox: placeInbox(card.inbox, beside, [place]),
+    };
   });
 
   const keyWidth = width - 2 * MARGIN;
@@ -109,7 +122,10 @@ export function layoutCards(model: CardsModel, size: Size, minFontSize: number):
     clientsTop,
     delivery: placeDelivery(model, isOneRow ? servers : [], width),
     key: {
-      line: fitLine(model.key, (keyWidth - SWITCH_WIDTH) / Math.max(KEY_SCALE, minFontSize / fontSize)),
+      line: fitLine(
+        model.key,
+        (keyWidth - SWITCH_WIDTH) / Math.max(KEY_SCALE, minFontSize / fontSize),
+      ),
       box: { x: MARGIN, y: height - KEY_HEIGHT, width: keyWidth, height: KEY_HEIGHT },
     },
   };
@@ -123,7 +139,10 @@ function fitCard(card: ServerCard, width: number): ServerCard {
     promise: fitLine(promise, width),
     rows: rows.map((row) => ({ ...row, line: fitLine(row.line, width) })),
     foot: fitLine(foot, width),
-    buttons: buttons.map((one) => ({ ...one, line: fitLine(one.line, width / buttons.length - GAP / 2) })),
+    buttons: buttons.map((one) => ({
+      ...one,
+      line: fitLine(one.line, width / buttons.length - GAP / 2),
+    })),
   };
 }
 
@@ -154,7 +173,11 @@ function placeDelivery(
   const reach = (row[0]?.box.width ?? 0) - ARROW_ENDS;
   const span = Math.abs(end.x - start.x);
   const line = fitLine(delivery.line.slice(1), span + reach - ARROW_ENDS);
-  const shift = (Math.sign(end.x - start.x) * clamp(getLineWidth(line) + ARROW_ENDS - span, 0, reach)) / 2;
-  const arrow = [{ ...start, x: start.x - shift }, { ...end, x: end.x + shift }] as const;
+  const shift =
+    (Math.sign(end.x - start.x) * clamp(getLineWidth(line) + ARROW_ENDS - span, 0, reach)) / 2;
+  const arrow = [
+    { ...start, x: start.x - shift },
+    { ...end, x: end.x + shift },
+  ] as const;
   return { ...delivery, line, arrow, centre: { x: (start.x + end.x) / 2, y } };
 }

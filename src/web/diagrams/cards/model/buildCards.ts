@@ -49,7 +49,10 @@ export function buildCards(source: CardsSource): CardsModel {
     const all = listNodeButtons(records.getCurrentRun().run, snapshot, id);
     const buttons = all.map((button) => ({
       name: renderPhrase(nameNodeButton(id, button), terms.name),
-      line: [...(all.length > 1 ? [] : [term(name)]), term(renderPhrase(button.deed, terms.name), button.brief)],
+      line: [
+        ...(all.length > 1 ? [] : [term(name)]),
+        term(renderPhrase(button.deed, terms.name), button.brief),
+      ],
     }));
     return { id, name, buttons, inbox: findInbox(id) };
   }
@@ -74,14 +77,17 @@ export function buildCards(source: CardsSource): CardsModel {
     if (isRejected && ended?.wire.to === server) {
       const { name, ballot } = describeMessage(ended.wire.message);
       const tag = formatBallot(ballot);
-      return [bad(note(`✕ rejects ${nameMessageKind(name, terms.name)} ${tag}`, `✕ rejects ${tag}`))];
+      return [
+        bad(note(`✕ rejects ${nameMessageKind(name, terms.name)} ${tag}`, `✕ rejects ${tag}`)),
+      ];
     }
     const isNumbered = terms.name === 'numbered';
     if (leadership?.leaderStatus === 'electing' && leadership.promises.length > 0) {
       const title = isNumbered ? term('P1B from', 'P1B') : term('promises from', 'from');
       return [title, ...leadership.promises.map((one) => toVote(one))];
     }
-    const hasVotes = leadership?.active && slots.some((slot) => getProposal(snapshot, server, slot));
+    const hasVotes =
+      leadership?.active && slots.some((slot) => getProposal(snapshot, server, slot));
     return hasVotes ? [term(isNumbered ? 'P2B from' : 'votes from')] : [];
   }
 
@@ -91,7 +97,8 @@ export function buildCards(source: CardsSource): CardsModel {
     const keys = entries.slice(0, MAX_KEYS).map((entry) => entry.map(formatShortValue).join('='));
     const store = entries.length > MAX_KEYS ? count : keys.join(', ') || 'empty';
     // The values of a typed log need not be operations, and then "empty" would look wrong.
-    const hasStore = entries.length > 0 || (executed > 0 && world.clerks.length > 0 && !scenario.prelude);
+    const hasStore =
+      entries.length > 0 || (executed > 0 && world.clerks.length > 0 && !scenario.prelude);
     const folded = term(pluralize(foldedCount, 'more slot'), `+${pluralize(foldedCount, 'slot')}`);
     return [
       ...(hasStore ? [term('store'), strong(store, count)] : []),
@@ -135,7 +142,12 @@ export function buildCards(source: CardsSource): CardsModel {
       ...getMessageLine(source, message),
       ...(fate ? [bad(note(fate, '✕'))] : []),
     ];
-    return { from, to, line, isBad: fate !== null || describeMessage(message).category === 'reject' };
+    return {
+      from,
+      to,
+      line,
+      isBad: fate !== null || describeMessage(message).category === 'reject',
+    };
   }
 
   const servers = views.map(toServer);
@@ -149,7 +161,10 @@ export function buildCards(source: CardsSource): CardsModel {
   };
 }
 
-function describeRole({ status, lost, leadership }: LeaderView, all: readonly LeaderView[]): string {
+function describeRole(
+  { status, lost, leadership }: LeaderView,
+  all: readonly LeaderView[],
+): string {
   if (status === 'paused') return 'suspended';
   if (!leadership) return lost ? 'crashed, disk lost' : 'crashed';
   const { leaderStatus, believedLeader, own } = leadership;

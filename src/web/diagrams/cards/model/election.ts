@@ -17,7 +17,11 @@ export interface Election {
 }
 
 /** Returns what a server has proposed in a slot as leader, or null. */
-export const getProposal = (snapshot: Snapshot, server: Address, slot: number): ProposalView | null =>
+export const getProposal = (
+  snapshot: Snapshot,
+  server: Address,
+  slot: number,
+): ProposalView | null =>
   getPresenter(snapshot.protocol).leader?.getSlotView?.(getServerContext(snapshot, server), slot)
     .proposal ?? null;
 
@@ -25,7 +29,12 @@ export const getProposal = (snapshot: Snapshot, server: Address, slot: number): 
  * Returns the latest election, for as long as its winner leads and has proposed no new command.
  * Until then, everything that the leader proposes follows from what its majority reported.
  */
-export function findElection({ trace, eventIndex, snapshot, records }: CardsSource): Election | null {
+export function findElection({
+  trace,
+  eventIndex,
+  snapshot,
+  records,
+}: CardsSource): Election | null {
   const won = trace.notables.findLast((one) => one.kind === 'lead' && one.eventIndex <= eventIndex);
   const then = won && records.snapshotAt(won.eventIndex);
   if (!won?.ballot || !then) return null;

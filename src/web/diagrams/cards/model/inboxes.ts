@@ -36,7 +36,10 @@ export function createInboxFinder(source: CardsSource): (node: Address) => Inbox
     const { id, from, to, message, sentEventIndex } = traced;
     const series = isHeartbeat(message) ? `${message.kind} ${from}` : null;
     // A place must not depend on later events, so this asks who had last been elected at the time.
-    const count = binarySearchFirst(elections.length, (i) => (elections[i]?.eventIndex ?? 0) > sentEventIndex);
+    const count = binarySearchFirst(
+      elections.length,
+      (i) => (elections[i]?.eventIndex ?? 0) > sentEventIndex,
+    );
     const isSpare = message.kind === 'request' && elections[count - 1]?.server !== to;
     const until = getEnd(traced);
     const isMinor = series !== null || isSpare || until === sentEventIndex;

@@ -20,7 +20,9 @@ export function getMessageLine({ scenario, terms }: CardsSource, message: Cluste
     const isRejection = view.category === 'reject';
     const kind = message.kind.toUpperCase();
     return [
-      isRejection && terms.name === 'numbered' ? strong(`${kind} reject`, `${kind}✕`) : strong(view.name),
+      isRejection && terms.name === 'numbered'
+        ? strong(`${kind} reject`, `${kind}✕`)
+        : strong(view.name),
       term(isRejection ? 'of' : 'to', ''),
       term(`${formatBallot(view.ballot)}${view.slots ? '' : ','}`),
       ...(view.slots ? [nameSlot(view.slots[0], ',')] : []),
@@ -28,7 +30,8 @@ export function getMessageLine({ scenario, terms }: CardsSource, message: Cluste
       optional(term(message.promised ? formatBallot(message.promised) : 'nothing')),
     ];
   }
-  const toChip = (value: Value): Part => optional({ ...getValueBadge(scenario, value), kind: 'value' });
+  const toChip = (value: Value): Part =>
+    optional({ ...getValueBadge(scenario, value), kind: 'value' });
   const [heading = [], ...content] = getMessageLabel(message, {
     terms,
     formatValue: (value) => getValueBadge(scenario, value),
@@ -41,7 +44,8 @@ export function getMessageLine({ scenario, terms }: CardsSource, message: Cluste
   if (view.slots && (view.category === 'accept' || view.category === 'accepted'))
     return [...title, nameSlot(view.slots[0]), ...view.values.map(({ value }) => toChip(value))];
   const votes = listUndecidedVotes(view);
-  if (votes.length === 0 || votes.length > SLOT_LINES) return [...title, ...content.flat().map(toPart)];
+  if (votes.length === 0 || votes.length > SLOT_LINES)
+    return [...title, ...content.flat().map(toPart)];
   const reported = votes.flatMap(({ slot, value, ballot }) => [
     nameSlot(slot),
     toChip(value),

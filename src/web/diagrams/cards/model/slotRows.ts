@@ -53,10 +53,15 @@ export function getSlotRow(
     if (value === null) return ['empty', term('empty')];
     const at = strong(formatBallot(ballot));
     if (isProposed) return ['proposed', term('proposed', ''), at];
-    if (cell.state !== 'decided') return ['accepted', term(terms.accepted, ''), at, ...noteUnheard()];
+    if (cell.state !== 'decided')
+      return ['accepted', term(terms.accepted, ''), at, ...noteUnheard()];
     if (slot <= executed) return ['decided', term(terms.applied, '✓')];
     const gap = executed + 1;
-    return ['decided', term(`${terms.decided},`, ''), note(`waits for slot ${gap}`, `waits for #${gap}`)];
+    return [
+      'decided',
+      term(`${terms.decided},`, ''),
+      note(`waits for slot ${gap}`, `waits for #${gap}`),
+    ];
   }
 
   /** Marks a vote that the leader has not heard of, and so is replacing with another value. */
@@ -69,11 +74,14 @@ export function getSlotRow(
   }
 
   const [state, ...words] = describe();
-  const chip: Line = value === null ? [] : [optional({ ...getValueBadge(scenario, value), kind: 'value' })];
+  const chip: Line =
+    value === null ? [] : [optional({ ...getValueBadge(scenario, value), kind: 'value' })];
   const { votes = [], invalidVotes = [] } = proposal?.value === value ? proposal : {};
   // A decided slot is filled, and needs no star.
   const isChosen =
-    observer && !isSettled && getSlotFacts(snapshot.facts, slot).chosen.some((one) => one.value === value);
+    observer &&
+    !isSettled &&
+    getSlotFacts(snapshot.facts, slot).chosen.some((one) => one.value === value);
   const voters = votes.map((one) => toVote(one, invalidVotes.includes(one)));
   const nameVoter = (one: Address): string =>
     `${formatAddress(one)}${invalidVotes.includes(one) ? ', which never accepted it' : ''}`;
@@ -82,6 +90,12 @@ export function getSlotRow(
     ...(isChosen ? [terms.chosen] : []),
     ...(votes.length > 0 ? [`votes counted: ${votes.map(nameVoter).join('; ')}`] : []),
   ].join(', ');
-  const line = [nameSlot(slot), ...chip, ...(isChosen ? [term('★')] : []), ...words, ...atEnd(voters)];
+  const line = [
+    nameSlot(slot),
+    ...chip,
+    ...(isChosen ? [term('★')] : []),
+    ...words,
+    ...atEnd(voters),
+  ];
   return { slot, state, line, isChosen, name };
 }

@@ -71,7 +71,12 @@ function ServerView({ card, box, onButton }: PlacedNode<ServerCard> & ButtonHand
   // The banner follows the card, so that a screen reader reads it under the server's heading.
   return (
     <div className="cards-server" style={toStyle(box)} data-majority={isInMajority}>
-      <div className="cards-card" data-menu={`server:${id}`} data-status={status} data-latest={latest}>
+      <div
+        className="cards-card"
+        data-menu={`server:${id}`}
+        data-status={status}
+        data-latest={latest}
+      >
         <h3 className="cards-head cards-line">
           <Icon aria-hidden="true" />
           <TextLine line={head} />
@@ -133,9 +138,15 @@ function DeliveryView({ layout }: { readonly layout: CardsLayout }): ReactNode {
   return (
     <div className="cards-delivery" data-bad={isBad} aria-hidden="true">
       {start && end && (
-        <svg viewBox={`0 0 ${width} ${height}`} style={toStyle({ x: 0, y: 0, width, height })} aria-hidden="true">
+        <svg
+          viewBox={`0 0 ${width} ${height}`}
+          style={toStyle({ x: 0, y: 0, width, height })}
+          aria-hidden="true"
+        >
           <path d={`M${start.x} ${start.y}V${centre.y}H${end.x}V${end.y - 0.5}`} />
-          <polygon points={`${end.x},${end.y} ${end.x - 0.38},${end.y - 0.65} ${end.x + 0.38},${end.y - 0.65}`} />
+          <polygon
+            points={`${end.x},${end.y} ${end.x - 0.38},${end.y - 0.65} ${end.x + 0.38},${end.y - 0.65}`}
+          />
         </svg>
       )}
       <p className="cards-line" style={{ left: `${centre.x}em`, top: `${centre.y}em` }}>

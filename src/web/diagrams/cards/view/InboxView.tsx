@@ -34,7 +34,11 @@ export function InboxView(props: InboxProps): ReactElement {
             }
           >
             {folded.toReversed().map(({ id, description }) => (
-              <MenuItem key={id} label={`Deliver ${description}`} onSelect={() => onMessage('deliver', id)} />
+              <MenuItem
+                key={id}
+                label={`Deliver ${description}`}
+                onSelect={() => onMessage('deliver', id)}
+              />
             ))}
           </Menu>
         )}
@@ -43,7 +47,12 @@ export function InboxView(props: InboxProps): ReactElement {
         {placed.map(({ message, box: place }) => {
           const { id, isWaiting, line, name, description, isQuiet, isRejection } = message;
           return (
-            <li key={id} style={toStyle(place)} data-menu={isWaiting ? `message:${id}` : undefined} data-waiting={isWaiting}>
+            <li
+              key={id}
+              style={toStyle(place)}
+              data-menu={isWaiting ? `message:${id}` : undefined}
+              data-waiting={isWaiting}
+            >
               {/* The button of a delivered message stays for one event, and with it the focus. */}
               <button
                 type="button"

@@ -3,7 +3,6 @@
  * have chosen.
  */
 
-import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { getSlotFacts } from '#engine/safety/recordFacts';
 import type { Snapshot } from '#engine/scenario/run';
 import { type SlideOptions, showsChosen } from '#engine/session/lesson/slideOptions';
@@ -13,6 +12,7 @@ import { compareBallots, isSameBallot } from '#protocols/shared/ballot';
 import { majoritySize } from '#protocols/shared/quorum';
 import type { Value } from '#protocols/shared/value';
 import type { ServerView } from '#protocols/shared/viewModels';
+import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { type Address, formatAddress } from '#simulator/address';
 import type { ChosenModel, ClusterModel, QuorumModel, TextLine } from '../types.ts';
 import { getShownValue, strong, type TextContext } from './serverModels.ts';

@@ -3,7 +3,6 @@
  * the timeline, the diagram focuses on the server, slot and messages that the caption is about.
  */
 
-import { getVocabulary } from '#engine/session/state/vocabulary';
 import { groups } from 'd3-array';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import { countSent } from '#engine/history/traceQueries';
@@ -13,6 +12,7 @@ import { getSlotFacts } from '#engine/safety/recordFacts';
 import type { Snapshot } from '#engine/scenario/run';
 import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
 import type { SessionState } from '#engine/session/state/state';
+import { getVocabulary } from '#engine/session/state/vocabulary';
 import { resolveCaption } from '#engine/session/views/caption';
 import type { CaptionEvidence } from '#engine/session/views/captionEvidence';
 import { getLogProgress } from '#engine/snapshot/logMarkers';
@@ -42,7 +42,10 @@ import {
  * identity until it changes, so sources can be compared shallowly.
  */
 export interface ClusterSource
-  extends Pick<SessionState, 'scenario' | 'snapshot' | 'eventIndex' | 'trace' | 'preferences' | 'handBackTo'> {
+  extends Pick<
+    SessionState,
+    'scenario' | 'snapshot' | 'eventIndex' | 'trace' | 'preferences' | 'handBackTo'
+  > {
   readonly records: CurrentBranchReader;
   readonly evidence: CaptionEvidence;
   readonly slot: number;

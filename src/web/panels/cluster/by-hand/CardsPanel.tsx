@@ -52,7 +52,8 @@ function Cards(): ReactElement {
   function press(node: Address, index: number): void {
     const { snapshot } = session.store.getState();
     const button = listNodeButtons(session.record.getCurrentRun().run, snapshot, node)[index];
-    if (button) session.actions.performAllByHand(button.events, phrase`${nameNodeButton(node, button)}.`);
+    if (button)
+      session.actions.performAllByHand(button.events, phrase`${nameNodeButton(node, button)}.`);
   }
 
   return (

@@ -3,7 +3,6 @@
  * because they failed or because they are still running.
  */
 
-import { nameMessageKind } from '#protocols/shared/numberMessages';
 import { groups } from 'd3-array';
 import { getMessageFateAt, type TracedMessage } from '#engine/history/runTrace';
 import type { ProposalEvent } from '#engine/history/slotTrace';
@@ -23,6 +22,7 @@ import { getMessageCategory } from '#protocols/registry/messages';
 import { getProtocol } from '#protocols/registry/protocols';
 import { isLeading, isProposingInSlot } from '#protocols/registry/serverQueries';
 import { isSameBallot } from '#protocols/shared/ballot';
+import { nameMessageKind } from '#protocols/shared/numberMessages';
 import { type Address, formatAddress } from '#simulator/address';
 import { type Column, type ColumnMark, LATE_MARK } from '../../types/columns.ts';
 import type { Label, LabelPart } from '../../types/marks.ts';
@@ -250,7 +250,9 @@ function getPieceColumn(
   // A prepare carries no value, so none can be said to arrive with it.
   const isLatePrepare = isLate && phase?.kind === 'prepare';
   const chip: LabelPart =
-    hidesValue || isLatePrepare ? { text: nameMessageKind('prepare', source.vocabulary), tone: 'phase-1' } : getChip(source, value);
+    hidesValue || isLatePrepare
+      ? { text: nameMessageKind('prepare', source.vocabulary), tone: 'phase-1' }
+      : getChip(source, value);
 
   // A column says what was true when it ended, and nothing that a later piece brings about.
   const responses = listResponses(phase).filter(({ eventIndex }) => eventIndex <= lastStep);
