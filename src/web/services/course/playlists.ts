@@ -9,7 +9,7 @@ import {
   type ScenarioEntry,
 } from '#engine/scenario/format/playlist';
 import { findScenarioError } from '#engine/scenario/run';
-import { getDefaultSteppingMode, isOwnRun } from '#engine/scenario/runKinds';
+import { getDefaultSteppingMode } from '#engine/scenario/runKinds';
 import { digestScenario } from '#engine/scenario/sharing/digests';
 import type { ActivePlaylist, LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import {

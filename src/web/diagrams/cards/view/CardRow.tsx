@@ -90,7 +90,7 @@ function ServerView({ card, box, onButton }: PlacedNode<ServerCard> & ButtonHand
             return (
               <li key={slot} data-state={state} data-look={value && (value.styleIndex ?? 'none')}>
                 <span className="visually-hidden">{name}</span>
-                <div className="cards-line" aria-hidden="true" title={name}>
+                <div className="cards-slot cards-line" aria-hidden="true" title={name}>
                   <TextLine line={line} />
                 </div>
               </li>
@@ -117,7 +117,7 @@ function Buttons({ card, onButton }: { readonly card: NodeCard } & ButtonHandler
           // biome-ignore lint/suspicious/noArrayIndexKey: the button keeps the focus when its server's role changes
           key={index}
           type="button"
-          className="cards-line"
+          className="cards-button cards-line"
           aria-label={name}
           onClick={() => onButton(card.id, index)}
         >
