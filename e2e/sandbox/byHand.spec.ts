@@ -27,7 +27,7 @@ async function open(page, hash = 'view=sandbox&protocol=multi') {
   await page.goto(`./#${hash}`);
   const cards = page.locator('.cards');
   async function click(names) {
-    for (const name of names) await app.button(name).click();
+    for (const name of names) await app.offer(name).click();
   }
   /** Clicks each button, and checks that every server's card stays where it is. */
   async function clickInPlace(names) {
@@ -62,7 +62,7 @@ test('a takeover from a typed log is played by hand in Present', { tag: '@ci' },
   expect(await getTextSize()).toBeGreaterThanOrEqual(18);
   expect(await findLastingBlemishes(page)).toEqual([]);
   await page.getByRole('switch', { name: 'DSLabs words' }).click();
-  await expect(app.button(deliver('P2A 1.S3', 3, 1, 1))).toBeVisible();
+  await expect(app.offer(deliver('P2A 1.S3', 3, 1, 1))).toBeVisible();
   await click(['Let it play']);
   await expect(app.pictureChoice('Messages')).toBeChecked();
   await expect(caption).not.toContainText(says.networkIntroduced());
@@ -77,7 +77,7 @@ test('a late accept is rejected, and the mode survives a reload and Undo', async
   await page.reload();
   await expect(card(1)).toContainText('rejects accept 1.S2');
   await click(['Undo']);
-  await expect(app.button(LATE_ACCEPT.at(-1))).toBeVisible();
+  await expect(app.offer(LATE_ACCEPT.at(-1))).toBeVisible();
   await click(['Why this value?']);
   await expect(page.getByRole('dialog')).toContainText('1.S3');
 });
@@ -111,14 +111,14 @@ test('the keyboard delivers and drops, and a double click delivers one message',
   const { app, click } = await open(page, 'view=sandbox&protocol=multi&hand=messages');
   const waiting = page.getByRole('button', { name: /^Deliver / });
   await click(['Put']);
-  await app.button('Deliver request C1.1, C1 to S1').press('Delete');
+  await app.offer('Deliver request C1.1, C1 to S1').press('Delete');
   await expect(waiting).toHaveCount(2);
-  await app.button('Deliver request C1.1, C1 to S2').press('Enter');
+  await app.offer('Deliver request C1.1, C1 to S2').press('Enter');
   await expect(app.button('just delivered')).toBeFocused();
-  await app.button(deliver('accept 1.S2', 2, 3, 1)).dblclick();
-  await app.button(deliver('accepted 1.S2', 3, 2, 1)).press('Space');
+  await app.offer(deliver('accept 1.S2', 2, 3, 1)).dblclick();
+  await app.offer(deliver('accepted 1.S2', 3, 2, 1)).press('Space');
   await expect(waiting).toHaveCount(3);
-  await expect(app.button('Deliver reply C1.1, S2 to C1')).toBeVisible();
+  await expect(app.offer('Deliver reply C1.1, S2 to C1')).toBeVisible();
 });
 
 test('a message without a place is delivered from the menu', async ({ page }) => {

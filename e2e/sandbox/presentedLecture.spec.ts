@@ -29,8 +29,9 @@ test('the menu Experiments names the protocol, and can change it', async ({ page
   await expect(page.getByRole('menu')).toHaveCount(0);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Crash the leader');
   await app.choose('Experiments', 'Be the network');
+  await expect(app.button('Let it play')).toBeVisible();
   await app.button('Experiments').click();
-  await expect(checked).toHaveText('One Paxos per instance');
+  await expect(checked).toHaveText(/^Multi-Paxos/);
 });
 
 test('Share saves the presented run as a file', async ({ page }) => {

@@ -50,13 +50,13 @@ test.each(PROTOCOL_NAMES)(
 );
 
 test.each(PROTOCOL_NAMES)(
-  'Be the network says that it plays basic Paxos only if %s is another protocol',
+  'Be the network says that it plays basic Paxos only if it replaces a run of another protocol: %s',
   async (protocol) => {
     const { session, state } = await openTestPage(`view=sandbox&protocol=${protocol}`);
     offerExperiments(session, state().scenario.cluster)
       .find(({ title }) => title === 'Be the network')
       .play();
-    if (protocol === 'basic') return expect(state().toast).toBeNull();
+    if (protocol !== 'pmmc') return expect(state().toast).toBeNull();
     expect(state().toast).toMatchObject({
       text: 'Be the network plays basic Paxos, without a leader.',
       undo: true,

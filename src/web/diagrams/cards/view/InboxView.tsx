@@ -46,6 +46,7 @@ export function InboxView(props: InboxProps): ReactElement {
       <ul aria-label={`Waiting for ${receiver}`}>
         {placed.map(({ message, box: place }) => {
           const { id, isWaiting, line, name, description, isQuiet, isRejection } = message;
+          const label = line.map(({ text }) => text).join(' ');
           return (
             <li
               key={id}
@@ -57,7 +58,7 @@ export function InboxView(props: InboxProps): ReactElement {
               <button
                 type="button"
                 className="cards-message cards-line"
-                aria-label={isWaiting ? `Deliver ${name}` : undefined}
+                aria-label={isWaiting ? `Deliver ${name} (${label})` : undefined}
                 aria-disabled={!isWaiting}
                 title={description || name}
                 data-quiet={isQuiet || !isWaiting}

@@ -6,10 +6,12 @@ import type { Line } from '../types.ts';
 export function TextLine({ line }: { readonly line: Line }): ReactNode {
   return line.map(({ text, kind, isBad, isAtEnd, styleIndex = null }, index) => {
     const key = `${index} ${kind}`;
-    if (kind === 'value') return <ValueChip key={key} text={text} styleIndex={styleIndex} />;
+    // The space takes no room, but keeps the words apart for a screen reader.
+    const word = `${text} `;
+    if (kind === 'value') return <ValueChip key={key} text={word} styleIndex={styleIndex} />;
     return (
       <span key={key} data-kind={kind} data-bad={isBad || undefined} data-end={isAtEnd}>
-        {text}
+        {word}
       </span>
     );
   });
