@@ -112,12 +112,15 @@ test('the keyboard delivers and drops, and a double click delivers one message',
   const waiting = page.getByRole('button', { name: /^Deliver / });
   await click(['Put']);
   await app.offer('Deliver request C1.1, C1 to S1').press('Delete');
-  await expect(waiting).toHaveCount(2);
+  await app.offer('Deliver request C1.1, C1 to S3').press('Tab');
+  await expect(app.button('Drop request C1.1, C1 to S3')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(waiting).toHaveCount(1);
   await app.offer('Deliver request C1.1, C1 to S2').press('Enter');
   await expect(app.button('just delivered')).toBeFocused();
   await app.offer(deliver('accept 1.S2', 2, 3, 1)).dblclick();
   await app.offer(deliver('accepted 1.S2', 3, 2, 1)).press('Space');
-  await expect(waiting).toHaveCount(3);
+  await expect(waiting).toHaveCount(2);
   await expect(app.offer('Deliver reply C1.1, S2 to C1')).toBeVisible();
 });
 
@@ -134,7 +137,7 @@ test('the run’s slides show the cards, one click to a slide', async ({ page })
   const { click } = await open(page, 'view=sandbox&protocol=multi&hand=messages');
   await click([...PROPOSAL, deliver('accept 1.S2', 2, 1, 1), 'Present']);
   await expect(page.locator('.presented-run .cards')).toBeVisible();
-  await page.keyboard.press('o');
+  await page.keyboard.press('t');
   const slides = page.getByRole('dialog').locator('.cards');
   await expect(slides.last()).toContainText('accepted 1.S2');
   await expect(slides.filter({ hasText: 'just delivered' }).filter({ hasText: 'a=x' })).toHaveCount(2);

@@ -1,7 +1,7 @@
 import type { Snapshot } from '#engine/scenario/run';
 import { getServerContext, getServerView } from '#engine/snapshot/serverView';
 import { getPresenter } from '#protocols/registry/presenters';
-import { type Ballot, isSameBallot } from '#protocols/shared/ballot';
+import { type Ballot, compareBallots, isSameBallot } from '#protocols/shared/ballot';
 import type { ProposalView } from '#protocols/shared/leaderViewModels';
 import type { Address } from '#simulator/address';
 import type { CardsSource } from './source.ts';
@@ -26,8 +26,8 @@ export const getProposal = (
     .proposal ?? null;
 
 /**
- * Returns the latest election, for as long as its winner leads and has proposed no new command.
- * Until then, everything that the leader proposes follows from what its majority reported.
+ * Returns the latest election, for as long as its winner leads, has no rival and has proposed no
+ * new command. Until then, everything that the leader proposes follows from what its majority reported.
  */
 export function findElection({
   trace,
@@ -40,6 +40,9 @@ export function findElection({
   if (!won?.ballot || !then) return null;
   const [before, now] = [then, snapshot].map((one) => getServerView(one, won.server, 1).leadership);
   if (!before || !now?.active || !isSameBallot(now.own, won.ballot)) return null;
-  if (now.nextSlot !== before.nextSlot) return null;
+  const hasRival = snapshot.world.nodes.some(
+    ({ address }) => compareBallots(getServerView(snapshot, address, 1).promised, now.own) > 0,
+  );
+  if (hasRival || now.nextSlot !== before.nextSlot) return null;
   return { leader: won.server, ballot: won.ballot, majority: before.promises, heard: now.promises };
 }

@@ -17,6 +17,9 @@ import { handleKeyOnTarget } from '../../../services/commands/keyDispatch.ts';
 import { SendingSwitch } from '../../key-value/SendingSwitch.tsx';
 import './cardsPanel.css';
 
+/** The smallest text of an exported slide, in px. A slide cannot scroll, so nine cards must fit in a row. */
+const MIN_SHEET_TEXT = 10;
+
 /** The *Cluster* view while the user is the network of a Multi-Paxos run. */
 export function CardsPanel(): ReactElement {
   return (
@@ -45,8 +48,9 @@ function Cards(): ReactElement {
   const [ref, size] = useElementSize<HTMLDivElement>();
   const layout = useMemo(() => {
     if (!ref.current || size.width === 0) return null;
-    return layoutCards(model, size, Number.parseFloat(getComputedStyle(ref.current).fontSize));
-  }, [model, size, ref]);
+    const least = Number.parseFloat(getComputedStyle(ref.current).fontSize);
+    return layoutCards(model, size, isSheet ? MIN_SHEET_TEXT : least);
+  }, [model, size, ref, isSheet]);
   const isDslabs = terms.name !== 'papers';
 
   function press(node: Address, index: number): void {
