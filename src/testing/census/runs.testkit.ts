@@ -8,6 +8,7 @@ import {
   playExperiment,
 } from '#engine/session/experiments/experiments';
 import { getFeaturedBugs } from '#engine/session/experiments/featuredBugs';
+import { takeOver } from '#engine/session/sandbox/byHand';
 import {
   beginBallot,
   createNetworkScenario,
@@ -22,6 +23,7 @@ import { openRun } from '../engine/narration/clicks.testkit.ts';
 import { createFaults, createPicker } from '../engine/randomFaults.testkit.ts';
 import { createRandomLogScenario } from '../engine/randomLogs.testkit.ts';
 import { LESSON_IDS, loadBundled } from '../engine/scenario/catalogue.testkit.ts';
+import { clickAtRandom } from '../engine/session/byHand.testkit.ts';
 import { createLessonFixture } from '../engine/session/lessonPlayer.testkit.ts';
 
 const FRUITS = ['pear', 'plum', 'fig', 'lime', 'kiwi'];
@@ -157,6 +159,14 @@ function playNetworkGame({ session, state, look }, pick) {
     else if (choice === 4) act({ type: 'duplicate', wire: id });
     else if (choice > 4) handleMessage(session, choice < 7 ? 'drop' : 'deliver', id);
     look();
+  }
+}
+
+function playByHand({ session, look }, pick) {
+  takeOver(session);
+  for (let click = 0; click < 80; click++) {
+    look();
+    clickAtRandom(session, pick);
   }
 }
 
@@ -316,8 +326,8 @@ const GENERATORS = {
     run.byFrame(200);
   },
   beTheNetwork(open, { pick, protocol }) {
-    if (protocol !== 'basic') return;
-    for (let game = 0; game < 3; game++) playNetworkGame(open(), pick);
+    const play = { basic: playNetworkGame, multi: playByHand }[protocol];
+    for (let game = 0; play && game < 3; game++) play(open(), pick);
   },
   whatIfs(_open, context) {
     const lessons = listLessons(context.protocol);

@@ -15,6 +15,7 @@ import { getLogCell } from '../../snapshot/logCells.ts';
 import { getLeaders } from '../../snapshot/requestOutlook.ts';
 import type { Session } from '../session.ts';
 import { SANDBOX_SPEED } from '../state/speed.ts';
+import { keepingHand } from './byHand.ts';
 import {
   createNewRun,
   createSandboxScenario,
@@ -84,7 +85,7 @@ export function openLogRun(session: Session, scenario: Scenario): void {
       : []),
   ];
   session.playback.pause();
-  session.open(scenario, null);
+  keepingHand(session, scenario, () => session.open(scenario, null));
   // The typed log is the user's work, so it is saved before any action.
   session.getHistory().noteChange();
   if (notes.length > 0) session.notices.showToast(notes.join(' '), setAside !== '');

@@ -20,8 +20,11 @@ import {
 } from '#engine/session/drafts/editDraft';
 import { setDraftStop } from '#engine/session/drafts/setDraftStop';
 import { applyRemedy } from '#engine/session/playback/userActions';
+import { letItPlay, takeOver } from '#engine/session/sandbox/byHand';
 import { openLogRun } from '#engine/session/sandbox/logRun';
+import { handleMessage } from '#engine/session/sandbox/networkRun';
 import { openNewRun, startOver } from '#engine/session/sandbox/newRun';
+import { canTakeOver } from '#engine/session/state/byHand';
 import { chooseRoute, getRoute, getSender } from '#engine/session/state/requestOptions';
 import { getHoldUp } from '#engine/session/views/holdUp';
 import { addClient } from '../../../web/panels/key-value/addClient.ts';
@@ -42,6 +45,7 @@ import { LINK_COMMANDS } from '../../../web/services/commands/linkCommands.ts';
 import { offerExperiments } from '../../../web/services/commands/offeredExperiments.ts';
 import { getPageCommand, type PageCommandId } from '../../../web/services/commands/pageCommands.ts';
 import { buildScenario } from '../../engine/randomLogs.testkit.ts';
+import { pressNodeButton } from '../../engine/session/byHand.testkit.ts';
 import type { Tab } from './tab.testkit.ts';
 
 /**
@@ -162,6 +166,22 @@ export const LIBRARY_MOVES = {
     if (hasLibraryControls(state().scenario)) submitCall(session, 'Status', NOTHING_TYPED);
   },
   pickCaller: (tab, n) => pickCaller(tab.session, server(tab, n)),
+} satisfies Record<string, Use>;
+
+/** The clicks on the row of cards. One press of *Undo* takes back each of them. */
+export const HAND_ACTIONS = {
+  deliverWaiting({ session, state }, n) {
+    const id = pick(state().snapshot.world.wires, n)?.id ?? 0;
+    handleMessage(session, n === 11 ? 'drop' : 'deliver', id);
+  },
+  pressCard: (tab, n) =>
+    canTakeOver(tab.state().scenario) &&
+    pressNodeButton(tab.session, server(tab, n), Math.floor(n / 4)),
+} satisfies Record<string, Use>;
+
+export const HAND_MOVES = {
+  takeOver: ({ session, state }) => canTakeOver(state().scenario) && takeOver(session),
+  letItPlay: ({ session }) => letItPlay(session),
 } satisfies Record<string, Use>;
 
 /** The action that starts a run from a preset log. One press of *Undo* takes it back. */
@@ -317,6 +337,8 @@ const USES = {
   ...ACTIONS,
   ...LIBRARY_ACTIONS,
   ...LIBRARY_MOVES,
+  ...HAND_ACTIONS,
+  ...HAND_MOVES,
   ...MOVES,
   ...OTHERS,
   ...EDITS,

@@ -1,6 +1,7 @@
 import type { ButtonHTMLAttributes } from 'react';
 import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
+import { isByHand } from '#engine/session/state/byHand';
 import type { SessionState } from '#engine/session/state/state';
 import type { ClusterTarget } from '../../diagrams/cluster/types.ts';
 import type { ClickAction } from '../../services/clicks/clickActions.ts';
@@ -37,10 +38,11 @@ export function getButtonProps(
 }
 
 export function findAction(
-  { snapshot, scenario }: Pick<SessionState, 'snapshot' | 'scenario'>,
+  state: Pick<SessionState, 'snapshot' | 'scenario' | 'handBackTo'>,
   target: ClusterTarget,
 ): ClickAction | null {
-  const clicks = isBeTheNetwork(scenario) ? NETWORK_CLICKS : SANDBOX_CLICKS;
+  const { snapshot, scenario } = state;
+  const clicks = isBeTheNetwork(scenario) || isByHand(state) ? NETWORK_CLICKS : SANDBOX_CLICKS;
   return target.kind === 'message'
     ? clicks.atMessage(snapshot, target.id)
     : clicks.atServer(snapshot, target.server);

@@ -8,8 +8,10 @@ import {
   getExperiments,
   playExperiment,
 } from '#engine/session/experiments/experiments';
+import { takeOver } from '#engine/session/sandbox/byHand';
 import { createNetworkScenario } from '#engine/session/sandbox/networkRun';
 import { createSandboxScenario } from '#engine/session/sandbox/newRun';
+import { canTakeOver } from '#engine/session/state/byHand';
 import { isJsonEqual } from '#lib/json';
 import type { ClusterSettings } from '#protocols/api/settings';
 import { showPanel } from '../layout.ts';
@@ -49,7 +51,10 @@ export function offerExperiments(
     id: 'beTheNetwork',
     title: BE_THE_NETWORK_TITLE,
     summary: 'You deliver each message',
-    play: () => openBeTheNetwork(session, cluster.peers),
+    play() {
+      if (canTakeOver(session.store.getState().scenario)) takeOver(session);
+      else openBeTheNetwork(session, cluster.peers);
+    },
   };
   return [...scripted, beTheNetwork];
 }

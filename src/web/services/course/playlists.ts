@@ -9,7 +9,7 @@ import {
   type ScenarioEntry,
 } from '#engine/scenario/format/playlist';
 import { findScenarioError } from '#engine/scenario/run';
-import { getDefaultSteppingMode, isOwnRun } from '#engine/scenario/runKinds';
+import { getDefaultSteppingMode } from '#engine/scenario/runKinds';
 import { digestScenario } from '#engine/scenario/sharing/digests';
 import type { ActivePlaylist, LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import {
@@ -19,6 +19,7 @@ import {
   isRunSlide,
   type LoadedSlide,
 } from '#engine/session/lesson/playlistSlides';
+import { isPresentedAsOwn } from '#engine/session/state/byHand';
 import type { Problem } from '#engine/session/state/state';
 import type { PageSession } from '../pageSession.ts';
 import type { ScenarioLoadResult } from '../scenarios/loadScenario.ts';
@@ -202,7 +203,7 @@ export async function getCurrentPlaylist({
  */
 export function getPresentedPlaylist({ order, store }: PageSession): LoadedPlaylist {
   const { scenario, scenarioId } = store.getState();
-  const slides = isOwnRun(scenario) ? [] : getScenarioSlides(scenario, scenarioId);
+  const slides = isPresentedAsOwn(store.getState()) ? [] : getScenarioSlides(scenario, scenarioId);
   return order.getState() ?? { title: scenario.title, slides };
 }
 

@@ -12,6 +12,7 @@ import { compareBallots, isSameBallot } from '#protocols/shared/ballot';
 import { majoritySize } from '#protocols/shared/quorum';
 import type { Value } from '#protocols/shared/value';
 import type { ServerView } from '#protocols/shared/viewModels';
+import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { type Address, formatAddress } from '#simulator/address';
 import type { ChosenModel, ClusterModel, QuorumModel, TextLine } from '../types.ts';
 import { getShownValue, strong, type TextContext } from './serverModels.ts';
@@ -21,7 +22,7 @@ export interface QuorumOptions {
   readonly slot: number;
   /** The options of the lesson slide that is being shown. Absent in the sandbox. */
   readonly slide?: SlideOptions;
-  readonly preferences: Pick<Preferences, 'words' | 'observer'>;
+  readonly preferences: Pick<Preferences, 'observer'> & { readonly words: VocabularyName };
   readonly quorums?: readonly (readonly Address[])[];
   /**
    * Whether the slide is asking the user a question. A majority's label then does not say what the

@@ -12,6 +12,7 @@ import { getSlotFacts } from '#engine/safety/recordFacts';
 import type { Snapshot } from '#engine/scenario/run';
 import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
 import type { SessionState } from '#engine/session/state/state';
+import { getVocabulary } from '#engine/session/state/vocabulary';
 import { resolveCaption } from '#engine/session/views/caption';
 import type { CaptionEvidence } from '#engine/session/views/captionEvidence';
 import { getLogProgress } from '#engine/snapshot/logMarkers';
@@ -41,7 +42,10 @@ import {
  * identity until it changes, so sources can be compared shallowly.
  */
 export interface ClusterSource
-  extends Pick<SessionState, 'scenario' | 'snapshot' | 'eventIndex' | 'trace' | 'preferences'> {
+  extends Pick<
+    SessionState,
+    'scenario' | 'snapshot' | 'eventIndex' | 'trace' | 'preferences' | 'handBackTo'
+  > {
   readonly records: CurrentBranchReader;
   readonly evidence: CaptionEvidence;
   readonly slot: number;
@@ -67,6 +71,7 @@ export function getClusterSource(state: SessionState, isBrief: boolean): Cluster
     eventIndex,
     trace,
     preferences,
+    handBackTo: state.handBackTo,
     records,
     evidence,
     // Unlike the state machine view, the cards can still show a slot that all servers have
@@ -82,7 +87,8 @@ export function getClusterSource(state: SessionState, isBrief: boolean): Cluster
 
 export function buildSandboxCluster(source: ClusterSource): ClusterModel {
   const { scenario, snapshot, slot, evidence, isSelected, isBrief, isAftermath } = source;
-  const { words, observer } = source.preferences;
+  const { observer } = source.preferences;
+  const words = getVocabulary(source);
   const isTopic = isSelected || evidence.slot === slot || !isEarlierRequest(snapshot, slot);
   const voters = findVotersOfChoice(snapshot, slot);
   const showsMajority = observer && evidence.kind === 'chosen' && evidence.slot === slot;
