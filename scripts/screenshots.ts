@@ -29,6 +29,7 @@ const STILLS = {
   'presentation.png': lectureLayout,
   'puzzle.png': puzzle,
   'be-the-network.png': beTheNetwork,
+  'takeover-by-hand.png': takeoverByHand,
   'library.png': library,
   'set-up-a-log.png': logSetup,
   'compare.png': comparison,
@@ -183,6 +184,20 @@ async function beTheNetwork(): Promise<Subject> {
     'Deliver decided 2.S3, S3 to S1',
   ];
   for (const name of ['Be the network', 'Present', ...duel, ...decision]) await press(page, name);
+  await page.mouse.move(0, 0);
+  return page;
+}
+
+/** S3 has just been elected without S1, and so fills with a no-op the slot in which only S1 has voted. */
+async function takeoverByHand(): Promise<Subject> {
+  const page = await open('view=sandbox&protocol=multi');
+  for (const name of ['Set up a log…', 'A takeover']) await press(page, name);
+  // The search for the log's history, and then the download of the cards, need a running clock.
+  await page.clock.resume();
+  const election = [toS2('prepare', '1.S3'), fromS2('promise', '1.S3')];
+  const clicks = ['Begin here', 'Be the network', 'S1 restarts', 'S3 times out', ...election];
+  for (const name of [...clicks, 'Present']) await page.getByRole('button', { name }).click();
+  await page.locator('.presented-run .cards').waitFor();
   await page.mouse.move(0, 0);
   return page;
 }
