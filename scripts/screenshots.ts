@@ -153,16 +153,16 @@ async function logSetup(): Promise<Subject> {
 /** A takeover with and without the restart of the only server that voted for A. */
 async function comparison(): Promise<Subject> {
   const page = await open('view=sandbox');
-  for (const button of [
-    'Set up a log…',
-    'A takeover',
-    'Begin here',
-    'Restart server S1',
-    'Compare',
-  ])
-    await press(page, button);
-  const save = page.getByRole('button', { name: 'Save picture', disabled: false });
-  while (!(await save.isVisible())) await page.clock.runFor(FRAME_MS);
+  // Building the log and replaying the runs both wait for timers, so the clock has to run.
+  async function waitFor(name: string): Promise<void> {
+    const button = page.getByRole('button', { name, exact: true, disabled: false });
+    while (!(await button.isVisible())) await page.clock.runFor(FRAME_MS);
+  }
+  for (const name of ['Set up a log…', 'A takeover', 'Begin here', 'Restart server S1', 'Compare']) {
+    await waitFor(name);
+    await press(page, name);
+  }
+  await waitFor('Save picture');
   return page;
 }
 
