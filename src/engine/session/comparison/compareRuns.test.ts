@@ -73,6 +73,20 @@ test('the titles name the change to an experiment, and what its script does inst
   expect(lower).toMatch(/^As scripted: .*S1 crashes after it sends its accept; C2 sends b=y$/);
 });
 
+test(
+  'a run whose only own action is a request is also titled by the fault that it lacks',
+  SLOW,
+  () => {
+    const run = openAfterPuts('xy');
+    crashAfterSending(run, 'prepare');
+    run.session.branches.show(0);
+    expect(getWords(run.compare()).slice(1)).toEqual([
+      'S1 does not crash; C1 sends a=y',
+      'S1 crashes',
+    ]);
+  },
+);
+
 test('a second crash of a server is told from its first', SLOW, () => {
   const run = openRunToCompare();
   for (const type of ['crash', 'restart', 'crash']) run.act({ type, node: 3 });

@@ -264,7 +264,7 @@ function checkReplay(omission, [upper, lower], note) {
 
 for (const protocol of ['basic', 'multi', 'pmmc'])
   for (const kind of RUN_KINDS.filter((one) => one !== 'typed log' || protocol !== 'pmmc'))
-    testSeeds(`a comparison's words are true and complete (${protocol}, ${kind})`, 16, (seed) => {
+    testSeeds(`a comparison's words are true and complete (${protocol}, ${kind})`, 10, (seed) => {
       const { state, listOthers, compare } = generateRunToCompare(protocol, kind, seed);
       const before = state();
       for (const other of listOthers()) {

@@ -33,19 +33,25 @@ export interface DifferingRun extends PlayedRun {
 const MAX_NAMED_REQUESTS = 2;
 
 /**
- * Returns the title of each run. A run that has no action of its own is titled by those that it
+ * Returns the title of each run. A run that has no fault of its own is titled by those that it
  * lacks, as in "S1 does not crash".
  */
 export function titleRuns(runs: Pair<DifferingRun>): Pair<string> {
   const bugs = mapPair(runs, ({ end }, other) => describeBugs(end, other.end));
   return mapPair(mapPair(runs, listClauses), (own, other, side) => {
-    const parts = own.length > 0 ? own.map(([done]) => done) : other.map(([, notDone]) => notDone);
+    const [here, there] = [runs[side].ownActions, runs[getOtherSide(side)].ownActions];
+    // A later request alone would read as the cause of what the other run's fault has done.
+    const namesLack = here.length === 0 || (here.every(isCall) && !there.some(isCall));
+    const lacked = namesLack ? other.map(([, notDone]) => notDone) : [];
+    const parts = [...lacked, ...own.map(([done]) => done)];
     const title = joinClauses([...bugs[side], ...parts]);
     const isOnlyScripted = followsScript(runs[side]) && !followsScript(runs[getOtherSide(side)]);
     if (isOnlyScripted && bugs[side].length === 0) return `As scripted${title && ': '}${title}`;
     return capitalize(title || 'the same actions');
   });
 }
+
+const isCall = ({ event }: Action): boolean => event.type === 'call';
 
 const formatTime = (at: number): string => `${formatThousands(Math.floor(microsToMs(at)))}\u00a0ms`;
 
