@@ -158,7 +158,13 @@ async function comparison(): Promise<Subject> {
     const button = page.getByRole('button', { name, exact: true, disabled: false });
     while (!(await button.isVisible())) await page.clock.runFor(FRAME_MS);
   }
-  for (const name of ['Set up a log…', 'A takeover', 'Begin here', 'Restart server S1', 'Compare']) {
+  for (const name of [
+    'Set up a log…',
+    'A takeover',
+    'Begin here',
+    'Restart server S1',
+    'Compare',
+  ]) {
     await waitFor(name);
     await press(page, name);
   }

@@ -109,6 +109,23 @@ test('a row of Branches and Search open it, and its list offers the other runs',
   await expect(app.heading).toHaveText('The outcome is the same in both runs.');
 });
 
+test('a log shows the slot that differs, although all servers have forgotten it', async ({
+  page,
+}) => {
+  const app = new Sandbox(page);
+  await page.goto('./#view=sandbox');
+  await app.button('Put').click();
+  await app.toEnd();
+  await app.withControls(() => app.button('Go to start').click());
+  for (let count = 0; count < 9; count++) await app.button('Put').click();
+  await app.button('Compare').click();
+  await expect(app.heading).toHaveText(/^Instance 0 gets/);
+  await expect(app.half('Above').locator('[data-server="1"][data-seq="0"]')).toHaveAttribute(
+    'data-state',
+    'forgotten',
+  );
+});
+
 test('Present offers it, and Escape returns to the presentation', async ({ page }) => {
   const app = new Sandbox(page);
   await app.restartInTakeover();
@@ -116,7 +133,10 @@ test('Present offers it, and Escape returns to the presentation', async ({ page 
   await expect(page.locator('.presentation-caption')).toBeVisible();
   await page.setViewportSize({ width: 1260, height: 720 });
   // The header still has one row.
-  const [compare, help] = [await app.button('Compare').boundingBox(), await app.button('Help').boundingBox()];
+  const [compare, help] = [
+    await app.button('Compare').boundingBox(),
+    await app.button('Help').boundingBox(),
+  ];
   expect(help.y).toBeLessThan(compare.y + compare.height);
   await app.button('Compare').click();
   await expect(app.heading).toHaveText(TAKEOVER);

@@ -15,6 +15,8 @@ const PIXELS_PER_COLUMN = 80;
 export interface LogViewOptions extends Omit<LogOptions, 'view'> {
   /** A column to expand into a full cell. It is expanded once, when this value changes. */
   readonly revealColumn?: number | null;
+  /** The view with which the log opens, such as one that includes its forgotten slots. */
+  readonly firstView?: LogView;
 }
 
 interface LogViewControls {
@@ -46,7 +48,7 @@ export function useLogView(
 ): readonly [LogPicture, LogViewControls] {
   const { focusColumn: focus = null, revealColumn: reveal = null } = options;
   const scroller = useRef<HTMLDivElement>(null);
-  const [view, setView] = useState<LogView>({});
+  const [view, setView] = useState<LogView>(options.firstView ?? {});
   const picture = layoutLog(model, box, { ...options, view });
   const { window, scale, layout } = picture;
   const step = Math.min(PIXELS_PER_COLUMN, MAX_SCROLL_WIDTH / Math.max(1, window.lastStart));

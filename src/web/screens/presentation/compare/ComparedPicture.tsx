@@ -33,6 +33,8 @@ export function ComparedPicture(props: ComparedPictureProps): ReactElement {
   );
   const { end, ownActions } = comparison.runs[side];
   const serverCount = end.snapshot.world.nodes.length;
+  const isDifferenceForgotten =
+    comparison.slots.length > 0 && namedColumns[0] < (log.forgottenCount ?? 0);
   const renderTimeline = (rows?: SharedRows): ReactElement => (
     <div className="compare-diagram">
       <Timeline
@@ -57,7 +59,7 @@ export function ComparedPicture(props: ComparedPictureProps): ReactElement {
         wantsPanels
         showsAllHeld
         focusColumn={namedColumns[0]}
-        revealColumn={comparison.slots.length > 0 ? namedColumns[0] : null}
+        firstView={{ showsWholeLog: isDifferenceForgotten }}
         {...{ rows, namedColumns }}
       />
     </div>

@@ -12,17 +12,26 @@ function compareAfter(protocol, faults) {
     run.finish();
   }
   const comparison = run.compare('lastFault');
-  const [upper, lower] = [0, 1].map((side) => buildComparedModels(comparison, side, 'messages', true).timeline);
+  const [upper, lower] = [0, 1].map(
+    (side) => buildComparedModels(comparison, side, 'messages', true).timeline,
+  );
   return { comparison, upper, lower };
 }
 
 const crash = (node) => ({ type: 'crash', node });
 const SLOW = { tags: ['slow'] };
 
-test.for([['basic', 1], ['multi', 2]])('both timelines open the first slot that differs, although many follow (%s)', SLOW, ([protocol, slot]) => {
-  const { comparison, upper, lower } = compareAfter(protocol, [crash(3), crash(1)]);
-  expect([comparison.slots[0], upper.openSlot, lower.openSlot]).toEqual([slot, slot, slot]);
-});
+test.for([
+  ['basic', 1],
+  ['multi', 2],
+])(
+  'both timelines open the first slot that differs, although many follow (%s)',
+  SLOW,
+  ([protocol, slot]) => {
+    const { comparison, upper, lower } = compareAfter(protocol, [crash(3), crash(1)]);
+    expect([comparison.slots[0], upper.openSlot, lower.openSlot]).toEqual([slot, slot, slot]);
+  },
+);
 
 test('if no slot differs, both timelines open the first round after the fault', SLOW, () => {
   const { comparison, upper, lower } = compareAfter('basic', [crash(3)]);
