@@ -119,8 +119,8 @@ test('a log shows the slot that differs, although all servers have forgotten it'
   await app.withControls(() => app.button('Go to start').click());
   for (let count = 0; count < 9; count++) await app.button('Put').click();
   await app.button('Compare').click();
-  await expect(app.heading).toHaveText(/^Instance 0 gets/);
-  await expect(app.half('Above').locator('[data-server="1"][data-seq="0"]')).toHaveAttribute(
+  await expect(app.heading).toHaveText(/^Instance 1 gets/);
+  await expect(app.half('Above').locator('[data-server="1"][data-seq="1"]')).toHaveAttribute(
     'data-state',
     'forgotten',
   );
