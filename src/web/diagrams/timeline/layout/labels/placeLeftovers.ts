@@ -104,7 +104,8 @@ function findAtSender(
       arrow.to === own.to &&
       arrow.status === own.status);
   // A promise that stayed on the accept's arrow would mislead more than one that is merely near it.
-  const mustStand = isPlaced && own.category === 'promise';
+  // On a phone, its label would be left out instead.
+  const mustStand = (isPlaced || area.isStrict) && own.category === 'promise';
   const replies = area.arrows.filter(isEqual);
   const positions = forms.flatMap((form) => {
     const boxes = replies
@@ -116,7 +117,7 @@ function findAtSender(
     const position = findPosition(
       { ...form, getCandidates: () => shifted },
       xOf,
-      { ...area, avoidsNeighbours: !mustStand && !area.isStrict },
+      { ...area, avoidsNeighbours: !mustStand },
       mustStand ? Infinity : 2 * STRONG_ARROW_COST,
     );
     return position ? { ...position, request: form } : [];
