@@ -152,7 +152,9 @@ test('Status is announced each time', async ({ page }) => {
   for (let press = 0; press < 2; press++) {
     await speech.forget();
     await clickAll(['Status']);
-    await expect.poll(speech.text).toMatch(says.statusReturns({ server: 'S1', seq: 0, fate: 'Decided' }));
+    await expect
+      .poll(speech.text)
+      .toMatch(says.statusReturns({ server: 'S1', seq: 0, fate: 'Decided' }));
   }
 });
 

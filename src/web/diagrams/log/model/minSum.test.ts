@@ -22,6 +22,7 @@ test.each([
   ['basic', [7, 7, 7], 8, 'so it forgets up to 7'],
   ['multi', [2, null, 2], 1, null],
   ['multi', [3, 2, 1], 2, 'so it clears entry 1'],
+  // These words belong to the sum above the log.
   ['multi', [2, 3, 3], 3, 'so it clears up to 2'],
 ])(
   'in %s, a server that knows %j has Min %i, and adds: %s',
