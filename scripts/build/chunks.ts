@@ -22,6 +22,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'useDownload',
     'useVocabulary',
     'textWidth',
+    'fitEntryLabel',
     'truncateLongValue',
     'valueBadges',
     'labelParts',

@@ -14,7 +14,6 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { formatAddress } from '#simulator/address';
 import { Dialog } from '../../../design-system/Dialog.tsx';
 import { usePageSession, useSession } from '../../../hooks/useSession.ts';
-import { focusCell, LogGrid } from './LogGrid.tsx';
 import {
   getFirstDraft,
   LEADER_PROTOCOL,
@@ -25,6 +24,7 @@ import {
   withPaste,
 } from './logDraft.ts';
 import { RefusedPasteEditor } from './RefusedPasteEditor.tsx';
+import { focusCell, TypedLogGrid } from './TypedLogGrid.tsx';
 import './logSetupForm.css';
 
 /**
@@ -162,7 +162,7 @@ export function LogSetupForm(): ReactElement {
           a name such as <code>A</code>, with a ballot if you like: <code>A 1.S2</code>. You can
           also paste a table.
         </p>
-        <LogGrid {...{ draft, refusal, hintId, table }} onChange={change} onPaste={paste} />
+        <TypedLogGrid {...{ draft, refusal, hintId, table }} onChange={change} onPaste={paste} />
         <p className="log-setup-news" role="status">
           <span key={news.count} className={news.isShown ? undefined : 'visually-hidden'}>
             {news.text}

@@ -22,7 +22,7 @@ import { usePhraseFormatter } from '../../../hooks/useVocabulary.ts';
 import { getCell, getCellLooks, type LogDraft, withCell } from './logDraft.ts';
 import '../../../design-system/badges.css';
 
-interface LogGridProps {
+interface TypedLogGridProps {
   readonly draft: LogDraft;
   /**
    * Why the typed log was rejected, or null. The cell at fault is highlighted and focused, and the
@@ -57,7 +57,7 @@ export function focusCell(table: HTMLElement | null, place: CellPlace): void {
  * The grid in which the user types a replicated log. It has a row for each server, and a text field
  * for each slot.
  */
-export function LogGrid(props: LogGridProps): ReactElement {
+export function TypedLogGrid(props: TypedLogGridProps): ReactElement {
   const { draft, refusal, hintId, table, onChange, onPaste } = props;
   const reason = useRef<HTMLParagraphElement>(null);
   const id = useId();
