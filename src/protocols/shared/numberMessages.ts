@@ -23,7 +23,7 @@ const MENTIONS: readonly (readonly [pattern: RegExp, replacement: string])[] = [
   [/(?<=(?:\b(?:an|the|its|own|late|old|sends|rejects|\d+)|’s) )accept(s?)\b/gi, 'P2A$1'],
   [/(?<=\bthat )accept\b|^accept$/g, 'P2A'],
   [/(?<=(?:\b(?:the|enough|few|has|had|gets its|\d+)|’s) )promise(s?)\b(?! or vote)/gi, 'P1B$1'],
-  [/\bpromise(?= report| in )|^promise$|(?<=^ )promise(?= of )/g, 'P1B'],
+  [/\bpromise(?= report| in )|^promise$|(?<=^ ?)promise(?= of )/g, 'P1B'],
   [/“accepted” message(s?)/g, 'P2B$1'],
   [/\b(a)n (?=P2)/gi, '$1 '],
 ];
