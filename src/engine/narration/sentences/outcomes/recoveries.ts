@@ -250,11 +250,11 @@ export function describeCatchUp(scope: OutcomeScope): Sentence {
  * Returns the words for where a server learned the slots that it missed: " from S2" for decisions,
  * or " from S2’s promises" for votes. Returns an empty string if there was no single source.
  */
-function nameOrigin({ kind, server }: CatchUpSource, missed: readonly number[]): string {
+function nameOrigin({ kind, server }: CatchUpSource, missed: readonly number[]): PhraseOrString {
   if (server === null) return '';
   const name = formatAddress(server);
   if (kind === 'decisions') return ` from ${name}`;
-  return ` from ${name}’s ${missed.length === 1 ? 'promise' : 'promises'}`;
+  return missed.length === 1 ? phrase` from ${name}’s promise` : phrase` from ${name}’s promises`;
 }
 
 /**
@@ -262,10 +262,10 @@ function nameOrigin({ kind, server }: CatchUpSource, missed: readonly number[]):
  * from S2" and " in a round of its own, from S2’s promise,". Promises alone decide nothing, so they
  * are mentioned only together with the rounds.
  */
-function nameMeans(source: CatchUpSource, missed: readonly number[]): string {
+function nameMeans(source: CatchUpSource, missed: readonly number[]): PhraseOrString {
   const origin = nameOrigin(source, missed);
   if (source.kind !== 'rounds') return origin;
-  return ` in ${missed.length === 1 ? 'a round' : 'rounds'} of its own${origin && `,${origin},`}`;
+  return phrase` in ${missed.length === 1 ? 'a round' : 'rounds'} of its own${origin && phrase`,${origin},`}`;
 }
 
 /**
