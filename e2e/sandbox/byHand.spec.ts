@@ -18,9 +18,20 @@ const vote = (ballot, voter, slot) => [
   deliver(`accepted ${ballot}`, voter, ballot.at(-1), slot),
 ];
 
-const TAKEOVER = ['S1 restarts', 'S3 times out', ...elect('1.S3', 2), ...vote('1.S3', 2, 2), ...vote('1.S3', 2, 1)];
+const TAKEOVER = [
+  'S1 restarts',
+  'S3 times out',
+  ...elect('1.S3', 2),
+  ...vote('1.S3', 2, 2),
+  ...vote('1.S3', 2, 1),
+];
 const PROPOSAL = ['Put', 'Deliver request C1.1, C1 to S2'];
-const LATE_ACCEPT = [...PROPOSAL, 'S3 times out', ...elect('1.S3', 1), deliver('accept 1.S2', 2, 1, 1)];
+const LATE_ACCEPT = [
+  ...PROPOSAL,
+  'S3 times out',
+  ...elect('1.S3', 1),
+  deliver('accept 1.S2', 2, 1, 1),
+];
 
 async function open(page, hash = 'view=sandbox&protocol=multi') {
   const app = new Paxoscope(page);
@@ -32,7 +43,9 @@ async function open(page, hash = 'view=sandbox&protocol=multi') {
   /** Clicks each button, and checks that every server's card stays where it is. */
   async function clickInPlace(names) {
     const getPlaces = () =>
-      page.locator('.cards-card').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+      page
+        .locator('.cards-card')
+        .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
     await expect(cards).toBeVisible();
     const places = await getPlaces();
     for (const name of names) {
@@ -51,7 +64,9 @@ async function open(page, hash = 'view=sandbox&protocol=multi') {
   };
 }
 
-test('a takeover from a typed log is played by hand in Present', { tag: '@ci' }, async ({ page }) => {
+test('a takeover from a typed log is played by hand in Present', { tag: '@ci' }, async ({
+  page,
+}) => {
   const { app, click, clickInPlace, card, caption, getTextSize } = await open(page);
   await click(['Set up a log…', 'A takeover', 'Begin here', 'Be the network', 'Present']);
   await expect(page.locator('.presentation-caption')).toContainText(says.networkIntroduced());
@@ -78,7 +93,7 @@ test('a late accept is rejected, and the mode survives a reload and Undo', async
   await expect(card(1)).toContainText('rejects accept 1.S2');
   await click(['Undo']);
   await expect(app.offer(LATE_ACCEPT.at(-1))).toBeVisible();
-  await click(['Why this value?']);
+  await app.button('Why this value?').click();
   await expect(page.getByRole('dialog')).toContainText('1.S3');
 });
 
@@ -87,7 +102,10 @@ test('five cards show a miscounted rejection in Present', async ({ page }) => {
   await app.select('Servers', '5');
   await click(['Be the network', 'See a bug']);
   await page.getByRole('menuitem', { name: 'All bugs…' }).click();
-  await page.getByRole('switch', { name: /Late rejections count/ }).or(page.getByRole('checkbox', { name: /Late rejections count/ })).click();
+  await page
+    .getByRole('switch', { name: /Late rejections count/ })
+    .or(page.getByRole('checkbox', { name: /Late rejections count/ }))
+    .click();
   await click(['Present']);
   await expect(page.locator('.presented-run .cards')).toBeVisible();
   await clickInPlace([
@@ -107,7 +125,9 @@ test('five cards show a miscounted rejection in Present', async ({ page }) => {
   expect(await findLastingBlemishes(page)).toEqual([]);
 });
 
-test('the keyboard delivers and drops, and a double click delivers one message', async ({ page }) => {
+test('the keyboard delivers and drops, and a double click delivers one message', async ({
+  page,
+}) => {
   const { app, click } = await open(page, 'view=sandbox&protocol=multi&hand=messages');
   const waiting = page.getByRole('button', { name: /^Deliver / });
   await click(['Put']);
@@ -140,7 +160,9 @@ test('the run’s slides show the cards, one click to a slide', async ({ page })
   await page.keyboard.press('t');
   const slides = page.getByRole('dialog').locator('.cards');
   await expect(slides.last()).toContainText('accepted 1.S2');
-  await expect(slides.filter({ hasText: 'just delivered' }).filter({ hasText: 'a=x' })).toHaveCount(2);
+  await expect(slides.filter({ hasText: 'just delivered' }).filter({ hasText: 'a=x' })).toHaveCount(
+    2,
+  );
 });
 
 for (const [place, viewport, prefix] of [
@@ -149,7 +171,10 @@ for (const [place, viewport, prefix] of [
 ])
   test(`a request is decided by hand ${place}`, async ({ page }) => {
     await page.setViewportSize(viewport);
-    const { app, click, card } = await open(page, `${prefix}view=sandbox&protocol=multi&hand=messages`);
+    const { app, click, card } = await open(
+      page,
+      `${prefix}view=sandbox&protocol=multi&hand=messages`,
+    );
     await click([...PROPOSAL, ...vote('1.S2', 3, 1)]);
     await expect(card(2)).toContainText('slot 1 a=x applied');
     expect(await findLastingBlemishes(page)).toEqual([]);
