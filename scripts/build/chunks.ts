@@ -27,6 +27,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'valueBadges',
     'labelParts',
     'isNewRun',
+    'otherRuns',
   ],
   // Tiny shared modules that Home does not need.
   forms: ['typedNumber', 'copyText', 'VerdictBox', 'ChoiceCard'],
@@ -110,6 +111,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'ActiveForm',
     'StartOverOffer',
     'useIsRunOver',
+    'useCards',
   ],
 };
 
