@@ -2,10 +2,12 @@
 
 import { encodeOperation } from '#protocols/shared/kv/index';
 import { formatOperation, formatServers, pluralize } from '#protocols/shared/ruleText';
+import { translateVocabulary } from '#protocols/shared/translateVocabulary';
 import { formatAddress } from '#simulator/address';
 import type { Action } from '../../history/externalEvents.ts';
 import { type Fault, toFault } from '../../narration/facts/faults.ts';
 import { describeFault, nameMessage } from '../../narration/sentences/faultWords.ts';
+import { getVocabulary } from '../state/vocabulary.ts';
 import type { PlayedRun } from './playRun.ts';
 
 /** A part of a title, and its opposite for the title of the other run. */
@@ -20,9 +22,13 @@ export function joinClauses(clauses: readonly string[]): string {
   return `${named.join('; ')}; and ${clauses.length - named.length} more`;
 }
 
-export const toFaultClause = (fault: Fault): Clause => [
-  describeFault(fault, 'present'),
-  describeFault(fault, 'negated'),
+/** Calls the messages in a built-in text what the run's arrows call them, such as P2A. */
+export const inWordsOf = ({ end }: PlayedRun, text: string): string =>
+  translateVocabulary(text, getVocabulary(end));
+
+export const toFaultClause = (fault: Fault, run: PlayedRun): Clause => [
+  inWordsOf(run, describeFault(fault, 'present')),
+  inWordsOf(run, describeFault(fault, 'negated')),
 ];
 
 export const extendClause = ([done, notDone]: Clause, words: string): Clause => [
@@ -34,15 +40,16 @@ const conjugate = (subject: string, verb: string, object = ''): Clause =>
   extendClause([`${subject} ${verb}s`, `${subject} does not ${verb}`], object && ` ${object}`);
 
 /** Returns the clause for one action of a run, without its moment. */
-export function describeAction(action: Action, { end }: PlayedRun): Clause {
+export function describeAction(action: Action, run: PlayedRun): Clause {
   const { event, message, eventIndex } = action;
-  if (event.type === 'deliver' && message) return conjugate(nameMessage(message), 'arrive');
+  if (event.type === 'deliver' && message)
+    return conjugate(inWordsOf(run, nameMessage(message)), 'arrive');
   if (event.type === 'fire')
     return conjugate(`${formatAddress(event.node)}’s timer`, 'fire', 'early');
   if (event.type === 'rules') return ['the bugs change', 'the bugs do not change'];
   if (event.type === 'weather' || event.type === 'timeouts') {
     const setting = event.type === 'weather' ? 'the network conditions' : 'the timeouts';
-    const change = end.records
+    const change = run.end.records
       .narrationAt(eventIndex)
       ?.headline.replace(/^From now on,? |\.$/g, '');
     return [`${setting} change (${change})`, `there is no such change of ${setting}`];
@@ -50,7 +57,7 @@ export function describeAction(action: Action, { end }: PlayedRun): Clause {
   if (event.type !== 'call') {
     const groups = event.type === 'partition' ? event.groups : [];
     const sides = groups.map((side) => side.map(formatAddress).join(', ')).join(' | ');
-    return extendClause(toFaultClause(toFault(action)), sides && ` (${sides})`);
+    return extendClause(toFaultClause(toFault(action), run), sides && ` (${sides})`);
   }
   const { request, node } = event;
   const caller = formatAddress(node);

@@ -49,6 +49,17 @@ test('a crash at two moments is compared with the branch that the user came from
   expect(end.trace.messages[evidence.citations[0].ids[0] - 1].message.kind).toBe('accept');
 });
 
+test('under the DSLabs vocabulary, the titles call the messages what the arrows do', () => {
+  const run = openAfterPuts('x');
+  run.session.updatePreferences({ words: 'dslabs' });
+  crashAfterSending(run, 'accept');
+  crashAfterSending(run, 'prepare');
+  expect(run.compare().runs[0].title).toBe('S1 crashes before it sends its P2A');
+  const { id, sentEventIndex } = findMessage(run, 'prepare');
+  run.act({ type: 'drop', wire: id }, sentEventIndex);
+  expect(run.compare().runs[0].title).toContain('S1’s P1A to S2 is dropped');
+});
+
 test('the later requests of the old branch do not count as lost writes', SLOW, () => {
   const run = openAfterPuts('xyz');
   const { id, endEventIndex } = findMessage(run, 'reply');

@@ -20,6 +20,7 @@ import { describeOpenedRound } from '../../narration/sentences/describeOpenedRou
 import { getMessageSlot, isHeartbeat } from '../../snapshot/messageTitles.ts';
 import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
 import type { SessionState } from '../state/state.ts';
+import { getVocabulary } from '../state/vocabulary.ts';
 import { resolveCaption } from '../views/caption.ts';
 import { getCaptionBelowHoldUp, getHoldUp } from '../views/holdUp.ts';
 import type { OutcomeDifference } from './outcomeDifference.ts';
@@ -57,7 +58,7 @@ export function focusRuns(
     runs[first].end.getCurrentSlot();
 
   return mapPair(runs, ({ end }, _, side) => {
-    const { trace, length, snapshot, preferences } = end;
+    const { trace, length, snapshot } = end;
     const parting = partings[side];
     const reply = call ? findReply(trace.messages, call) : undefined;
     const choice = trace.choices.findLast((one) => one.slot === slot);
@@ -75,7 +76,7 @@ export function focusRuns(
     const { text, evidence } = isBesidePoint ? describeSlot(end, slot, lastStep) : outcome;
     const citations = [...citeMessage(parting.message), ...citeMessage(reply)];
     return {
-      caption: renderPhrase(text, preferences.words),
+      caption: renderPhrase(text, getVocabulary(end)),
       evidence: { ...joinEvidence({ ...NO_EVIDENCE, citations }, evidence), slot },
       lastStep,
     };

@@ -13,10 +13,12 @@ import { getMessageNoun } from '../../narration/sentences/faultWords.ts';
 import { getMessageSlot, isHeartbeat } from '../../snapshot/messageTitles.ts';
 import { getProtocolLabels } from '../../snapshot/protocolLabels.ts';
 import type { SessionState } from '../state/state.ts';
+import { getVocabulary } from '../state/vocabulary.ts';
 import {
   type Clause,
   describeAction,
   extendClause,
+  inWordsOf,
   joinClauses,
   toFaultClause,
 } from './actionClauses.ts';
@@ -72,7 +74,7 @@ function describeBugs(own: SessionState, other: SessionState): readonly string[]
     const [here, there] = mapPair([own, other], (state) => listSwitches(state, bug).join(' '));
     if (here === there) return [];
     const title = formatQuotedBugTitles(own.snapshot.protocol, [bug]);
-    const name = `the bug ${renderPhrase(title, own.preferences.words)}`;
+    const name = `the bug ${renderPhrase(title, getVocabulary(own))}`;
     if (here === '') return bugs.size > 1 ? `without ${name}` : 'without the bug';
     return there === '' ? `with ${name}` : `with ${name} ${here}`;
   });
@@ -92,7 +94,7 @@ function listClauses(own: DifferingRun, other: DifferingRun): readonly Clause[] 
     series.at(-1)?.actions.push(action);
   }
   return series.flatMap(({ kind, actions }): readonly Clause[] => {
-    if (kind === 'faults') return groupFaults(actions).map(toFaultClause);
+    if (kind === 'faults') return groupFaults(actions).map((fault) => toFaultClause(fault, own));
     const requests = `${actions.length} further requests`;
     if (actions.length > MAX_NAMED_REQUESTS)
       return [[`${requests} are sent`, `${requests} are not sent`]];
@@ -159,5 +161,6 @@ function describeOrder(runs: Pair<PlayedRun>, faults: Pair<Action>): string | nu
   const slot = getMessageSlot(message);
   const isRepeated = early.some((one) => getMessageNoun(one.message) === noun);
   if (isRepeated && slot === null) return null;
-  return ` ${isLater ? 'after' : 'before'} it sends its ${noun}${isRepeated ? ` for ${position} ${slot}` : ''}`;
+  const sends = inWordsOf(runs[0], `it sends its ${noun}`);
+  return ` ${isLater ? 'after' : 'before'} ${sends}${isRepeated ? ` for ${position} ${slot}` : ''}`;
 }

@@ -3,6 +3,7 @@ import type { Comparison } from '#engine/session/comparison/compareRuns';
 import { mapPair } from '#engine/session/comparison/pair';
 import { followsScript } from '#engine/session/comparison/playRun';
 import { NO_EDGE_CHOICES } from '#engine/session/state/edgeChoices';
+import { getVocabulary } from '#engine/session/state/vocabulary';
 import { getLogCell } from '#engine/snapshot/logCells';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { buildLogModel } from '../../../diagrams/log/model/buildLogModel.ts';
@@ -39,7 +40,7 @@ export function buildComparedModels(
 ): ComparedModels {
   const { end, evidence, lastStep } = comparison.runs[side];
   const { slot } = evidence;
-  const vocabulary = end.preferences.words;
+  const vocabulary = getVocabulary(end);
   const source = { ...end, vocabulary };
   // If no slot differs and nothing follows, the latest band has the point, such as a catch-up.
   const openSlot = comparison.slots.length > 0 || lastStep < end.length ? slot : undefined;
