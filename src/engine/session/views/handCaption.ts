@@ -7,12 +7,14 @@ import {
   nameNewValue,
   nameValue,
 } from '#protocols/shared/ruleText';
+import { NO_OP, type Value } from '#protocols/shared/value';
 import type { RuleFacts } from '#simulator/actor';
-import { formatAddress } from '#simulator/address';
+import { type Address, formatAddress } from '#simulator/address';
 import { cite, type Statement } from '../../narration/facts/evidence.ts';
 import { type EventSummary, getEventSummary } from '../../narration/sentences/eventSummary.ts';
 import { describeHeadline } from '../../narration/sentences/narrator.ts';
 import type { Snapshot } from '../../scenario/run.ts';
+import { getLogCell } from '../../snapshot/logCells.ts';
 import { getServerView } from '../../snapshot/serverView.ts';
 import type { SessionState } from '../state/state.ts';
 import { getEventEvidence } from './captionEvidence.ts';
@@ -29,7 +31,7 @@ export function describeHandClick(state: SessionState): Statement {
   if (!summary || captionTopic === 'newRun') return cite(INSTRUCTIONS, {});
   const text =
     describeTakeover(summary, snapshot) ??
-    describeWait(summary) ??
+    describeDecision(summary, state) ??
     describeMiscount(summary) ??
     describeHeadline(summary);
   return cite(text, getEventEvidence(eventIndex, records));
@@ -65,27 +67,49 @@ function describeTakeover(
 }
 
 /**
- * Says that the slot which a leader has decided must wait for an earlier one, or that later slots
- * were waiting for it. Returns null for any other event.
+ * Returns a value that some server still holds in a slot which the leader filled with a no-op when
+ * it was elected, or null if there is none.
  */
-function describeWait(summary: EventSummary): PhraseOrString | null {
+function findUnreported(state: SessionState, leader: Address, slot: number): Value | null {
+  const { trace, eventIndex, records, snapshot } = state;
+  const won = trace.notables.findLast(
+    (one) => one.kind === 'lead' && one.server === leader && one.eventIndex <= eventIndex,
+  );
+  const isFilled = records
+    .recordAt(won?.eventIndex ?? 0)
+    ?.explanations.some(({ rule, because }) => rule === 'leader.fillGap' && because.slot === slot);
+  if (!isFilled) return null;
+  const held = snapshot.world.nodes.map(({ address }) => getLogCell(snapshot, address, slot).value);
+  return held.find((value) => value !== null && value !== NO_OP) ?? null;
+}
+
+/**
+ * Says that a leader has decided a no-op in place of a value that it did not hear of, that the slot
+ * must wait for an earlier one, or that later slots were waiting for it. Returns null for any other
+ * event.
+ */
+function describeDecision(summary: EventSummary, state: SessionState): PhraseOrString | null {
   const { headline } = summary;
   if (headline.rule !== 'leader.decide' || !('because' in headline)) return null;
   const { slot, value } = headline.because as { slot: number; value: string };
-  const knows = phrase`${formatAddress(headline.node)} now knows that ${nameValue(value)} is decided in slot ${slot}`;
+  const unreported = findUnreported(state, headline.node, slot);
+  const instead = unreported
+    ? phrase`, and not ${nameValue(unreported)}, which its majority did not report`
+    : '';
+  const knows = phrase`${formatAddress(headline.node)} now knows that ${nameValue(value)} is decided in slot ${slot}${instead}`;
   const execution = findFacts(summary, 'learner.execute');
   const last = Number(execution?.last ?? slot);
   if (last > slot)
     return phrase`${knows}. It can also apply ${formatSlotRange(slot + 1, last)}, which had to wait.`;
   const hole = findFacts(summary, 'learner.hole');
-  return hole && !execution
-    ? phrase`${knows}, but cannot apply it before slot ${Number(hole.hole)}.`
-    : null;
+  if (hole && !execution)
+    return phrase`${knows}, but cannot apply it before slot ${Number(hole.hole)}.`;
+  return unreported ? phrase`${knows}.` : null;
 }
 
 /** Adds to the caption of a broken rule that the vote which a leader has counted was a rejection. */
 function describeMiscount(summary: EventSummary): PhraseOrString | null {
   const isRejection = findFacts(summary, 'leader.countVote')?.accepted === false;
   if (!isRejection || !('said' in summary.headline)) return null;
-  return phrase`${describeHeadline(summary)} That answer was a rejection.`;
+  return phrase`${describeHeadline(summary)} That answer was a rejection, so a value could be decided without a majority.`;
 }

@@ -209,7 +209,7 @@ test('a card shows four slots, and counts the others', { tags: ['slow'] }, () =>
   }
   takeOver(session);
   expect(card(2).rows.map(({ slot }) => slot)).toEqual([3, 4, 5, 6]);
-  expect(readLine(card(2).foot)).toBe('store a=x 2 more slots');
+  expect(readLine(card(2).foot)).toBe('store: a=x 2 more slots');
 });
 
 test('an election marks its majority, and the vote that the new leader did not hear of', () => {
@@ -246,7 +246,7 @@ test('a miscounted rejection names both ballots, and is marked at both servers',
   expect(readLine(model().delivery.line)).toBe('S2 → S4: P2B reject of 1.S4 slot 1, promised 2.S4');
   expect(pickTexts(card(4).rows[0].line, 'vote')).toEqual(['S4', 'S2✕']);
   expect(model().servers.map(({ banner }) => banner.length)).toEqual([0, 1, 0, 1, 0]);
-  expect(caption()).toMatch(/That answer was a rejection\.$/);
+  expect(caption()).toMatch(/That answer was a rejection, so /);
 });
 
 test('one press resends an accept, and its heartbeats take one place', () => {

@@ -88,7 +88,11 @@ export function buildCards(source: CardsSource): CardsModel {
     }
     const hasVotes =
       leadership?.active && slots.some((slot) => getProposal(snapshot, server, slot));
-    return hasVotes ? [term(isNumbered ? 'P2B from' : 'votes from')] : [];
+    const votes = isNumbered ? 'P2Bs' : 'votes';
+    const needed = leadership?.majority;
+    return hasVotes
+      ? [term(`${votes} counted (${needed} needed)`, `needs ${needed} ${votes}`)]
+      : [];
   }
 
   function getFoot({ server, executed }: LeaderView): Line {
@@ -101,7 +105,7 @@ export function buildCards(source: CardsSource): CardsModel {
       entries.length > 0 || (executed > 0 && world.clerks.length > 0 && !scenario.prelude);
     const folded = term(pluralize(foldedCount, 'more slot'), `+${pluralize(foldedCount, 'slot')}`);
     return [
-      ...(hasStore ? [term('store'), strong(store, count)] : []),
+      ...(hasStore ? [term('store:'), strong(store, count)] : []),
       ...atEnd(foldedCount > 0 ? [folded] : []),
     ];
   }
@@ -152,12 +156,21 @@ export function buildCards(source: CardsSource): CardsModel {
 
   const servers = views.map(toServer);
   const hasStar = servers.some(({ rows }) => rows.some(({ isChosen }) => isChosen));
+  const hasBystander = servers.some(({ latest }) => latest === 'none');
+  const hasQuiet = servers.some(({ inbox }) =>
+    inbox.messages.some(({ isQuiet, isWaiting }) => isQuiet && isWaiting),
+  );
   return {
     eventIndex,
     servers,
     clients: world.clerks.map(({ address }) => toNode(address)),
     delivery: getDelivery(),
-    key: [...(hasStar ? [term(`★ ${terms.chosen}`)] : []), term('1.S2: ballot 1 of S2', '')],
+    key: [
+      ...(hasStar ? [term(`★ ${terms.chosen}`)] : []),
+      ...(hasBystander ? [term('faint heading: not in the latest event', '')] : []),
+      ...(hasQuiet ? [term('outlined message: less important', '')] : []),
+      term('1.S2: ballot 1 of S2', ''),
+    ],
   };
 }
 

@@ -24,7 +24,7 @@ export function InboxView(props: InboxProps): ReactElement {
   return (
     <div className="cards-inbox" style={toStyle(box)} data-titled={hasTitle}>
       <div className="cards-inbox-title cards-line">
-        {hasTitle && !isEmpty && <span aria-hidden="true">{`waiting for ${receiver}`}</span>}
+        {hasTitle && !isEmpty && <span aria-hidden="true">{`in flight to ${receiver}`}</span>}
         {folded.length > 0 && (
           <Menu
             trigger={
