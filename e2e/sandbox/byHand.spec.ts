@@ -71,7 +71,7 @@ test('a takeover from a typed log is played by hand in Present', { tag: '@ci' },
   await click(['Set up a log…', 'A takeover', 'Begin here', 'Be the network', 'Present']);
   await expect(page.locator('.presentation-caption')).toContainText(says.networkIntroduced());
   await clickInPlace(TAKEOVER);
-  await expect(caption).toContainText('and not A, which its majority did not report');
+  await expect(caption).toContainText('The majority that elected S3 did not report A');
   await expect(card(1)).toContainText('not in S3’s election majority');
   await expect(card(1)).toContainText('slot 1 A accepted 1.S2 unknown to S3');
   await expect(card(3)).toContainText('slot 1 no-op applied, votes counted: S3; S2');

@@ -93,17 +93,17 @@ function describeDecision(summary: EventSummary, state: SessionState): PhraseOrS
   if (headline.rule !== 'leader.decide' || !('because' in headline)) return null;
   const { slot, value } = headline.because as { slot: number; value: string };
   const unreported = findUnreported(state, headline.node, slot);
-  const instead = unreported
-    ? phrase`, and not ${nameValue(unreported)}, which its majority did not report`
-    : '';
-  const knows = phrase`${formatAddress(headline.node)} now knows that ${nameValue(value)} is decided in slot ${slot}${instead}`;
+  const leader = formatAddress(headline.node);
+  const knows = unreported
+    ? phrase`The majority that elected ${leader} did not report ${nameValue(unreported)}, so ${nameValue(value)} is now decided in slot ${slot}`
+    : phrase`${leader} now knows that ${nameValue(value)} is decided in slot ${slot}`;
   const execution = findFacts(summary, 'learner.execute');
   const last = Number(execution?.last ?? slot);
   if (last > slot)
-    return phrase`${knows}. It can also apply ${formatSlotRange(slot + 1, last)}, which had to wait.`;
+    return phrase`${knows}. ${unreported ? leader : 'It'} can also apply ${formatSlotRange(slot + 1, last)}, which had to wait.`;
   const hole = findFacts(summary, 'learner.hole');
   if (hole && !execution)
-    return phrase`${knows}, but cannot apply it before slot ${Number(hole.hole)}.`;
+    return phrase`${knows}, but ${unreported ? `${leader} ` : ''}cannot apply it before slot ${Number(hole.hole)}.`;
   return unreported ? phrase`${knows}.` : null;
 }
 

@@ -244,7 +244,7 @@ test('a miscounted rejection names both ballots, and is marked at both servers',
   expect(readLine(card(2).promise)).toBe('promised 2.S4 ✕ rejects P2A 1.S4');
   deliver('p2b', 2, 4, 1);
   expect(readLine(model().delivery.line)).toBe('S2 → S4: P2B reject of 1.S4 slot 1, promised 2.S4');
-  expect(pickTexts(card(4).rows[0].line, 'vote')).toEqual(['S4', 'S2✕']);
+  expect(pickTexts(card(4).rows[0].line, 'vote')).toEqual(['S4', 'S2!']);
   expect(model().servers.map(({ banner }) => banner.length)).toEqual([0, 1, 0, 1, 0]);
   expect(caption()).toMatch(/That answer was a rejection, so /);
 });

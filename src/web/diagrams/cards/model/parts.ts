@@ -18,9 +18,9 @@ export const nameSlot = (slot: number, comma = ''): Part => ({
 });
 
 export const toVote = (server: Address, isBad = false): Part => ({
-  text: `${formatAddress(server)}${isBad ? '✕' : ''}`,
+  text: `${formatAddress(server)}${isBad ? '!' : ''}`,
   kind: 'vote',
-  short: `${server}${isBad ? '✕' : ''}`,
+  short: `${server}${isBad ? '!' : ''}`,
   isBad,
 });
 

@@ -1,4 +1,4 @@
-import { Crown, Server, User } from 'lucide-react';
+import { Crown, MousePointerClick, Server, User } from 'lucide-react';
 import { type CSSProperties, Fragment, type ReactElement, type ReactNode } from 'react';
 import type { Address } from '#simulator/address';
 import { HEIGHTS, INBOX_TITLE, KEY_SCALE, LINE_PADDING, PART_GAP, SLOT_LINES } from '../sizes.ts';
@@ -49,8 +49,14 @@ export function CardRow({ layout, children, onButton, ...handlers }: CardRowProp
       {clients.map(({ card, box, inbox }) => (
         <Fragment key={card.id}>
           <div className="cards-client" style={toStyle(box)}>
-            <User aria-hidden="true" />
-            {card.buttons.length > 0 ? <Buttons card={card} onButton={onButton} /> : card.name}
+            {card.buttons.length > 0 ? (
+              <Buttons card={card} onButton={onButton} />
+            ) : (
+              <>
+                <User aria-hidden="true" />
+                {card.name}
+              </>
+            )}
           </div>
           <InboxView inbox={inbox} receiver={card.name} hasTitle={false} {...handlers} />
         </Fragment>
@@ -110,6 +116,8 @@ function ServerView({ card, box, onButton }: PlacedNode<ServerCard> & ButtonHand
 }
 
 function Buttons({ card, onButton }: { readonly card: NodeCard } & ButtonHandler): ReactElement {
+  // Without the icon, "S1 times out" could be read as something that has happened.
+  const hasIcon = card.buttons.length === 1;
   return (
     <div className="cards-buttons">
       {card.buttons.map(({ name, line }, index) => (
@@ -121,6 +129,7 @@ function Buttons({ card, onButton }: { readonly card: NodeCard } & ButtonHandler
           aria-label={name}
           onClick={() => onButton(card.id, index)}
         >
+          {hasIcon && <MousePointerClick aria-hidden="true" />}
           {line.map(({ text }) => text).join(' ')}
         </button>
       ))}

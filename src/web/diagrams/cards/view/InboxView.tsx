@@ -53,6 +53,7 @@ export function InboxView(props: InboxProps): ReactElement {
               style={toStyle(place)}
               data-menu={isWaiting ? `message:${id}` : undefined}
               data-waiting={isWaiting}
+              data-gone={description === ''}
             >
               {/* The button of a delivered message stays for one event, and with it the focus. */}
               <button
