@@ -164,7 +164,9 @@ test('on a phone the sheet scrolls down only, and Close stays in view', async ({
   const app = new Sandbox(page);
   await app.dropReply();
   await page.setViewportSize({ width: 390, height: 664 });
-  await app.button('Compare').click();
+  await app.button('Controls').click();
+  await app.button('More').click();
+  await page.getByRole('menuitem', { name: 'Compare', exact: true }).click();
   await expect(app.heading).toBeInViewport({ ratio: 1 });
   await expect(app.half('Above').locator('.compare-outline').first()).toBeInViewport();
   expect(await app.dialog.evaluate((dialog) => dialog.scrollWidth)).toBe(390);
