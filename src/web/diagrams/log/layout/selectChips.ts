@@ -20,6 +20,7 @@ import {
   countColumns,
   getSpareRoom,
   getUsedWidth,
+  hasColumn,
   type Track,
   toTrack,
 } from './selectColumns.ts';
@@ -161,9 +162,12 @@ export function selectChips(
   const endRoom = Math.max(getSpareRoom(layout), ...listEndRooms(model, room));
   // The empty column takes no width from the wanted cells.
   const usual = listTracks(hasSpare ? Math.min(freeWidth - ROUNDING, endRoom) : 0);
-  const tracks = hasRoomForMins(model, room, usual)
+  const narrower = hasRoomForMins(model, room, usual)
     ? usual
     : listTracks(measureMinLabels(model, room));
+  // The labels of Min never take the width of the cell that the user or the caption asks for.
+  const [asked = -1] = named;
+  const tracks = hasColumn(usual, asked) && !hasColumn(narrower, asked) ? usual : narrower;
   return { tracks: addEmptyColumns(tracks, columnCount, room), cellWidth: room.cellWidth };
 }
 
