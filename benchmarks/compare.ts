@@ -10,19 +10,25 @@ import { decodeScenario } from '../src/engine/scenario/format/index.ts';
 import { runToVerdict } from '../src/engine/scenario/verdict.ts';
 import { comparePlayback } from './page/comparison.ts';
 import { compareFirstPuts } from './page/firstPuts.ts';
+import { compareFirstSteps } from './page/firstSteps.ts';
 import { measureLateFrames } from './page/lateFrames.ts';
 import { openPlaybackDriver } from './page/playbackDriver.ts';
 import { type ComparedMetric, printComparison } from './report.ts';
 
-const USAGE = `Usage: npm run bench -- compare OTHER_DIST [--dist FOLDER] [--samples N] [--same-view] [--details] [--lessons] [--put]
+const USAGE = `Usage: npm run bench -- compare OTHER_DIST [--dist FOLDER] [--samples N] [--same-view] [--details] [--only PART]
 
 Compares this build's sandbox with the #view=bench layout of the build in OTHER_DIST, and their lessons' transitions.
   --dist FOLDER  use this existing build instead of building the page
   --samples N    measurements of each action (default 20)
   --same-view    compare with the other build's #view=sandbox, which draws less than #view=bench
   --details      open this build with #view=bench too
-  --lessons      compare only the lessons' transitions
-  --put          compare only a Put and Next phase in the empty sandbox`;
+  --only PART    compare only one part:
+                   steps     the first steps of a Put, a contest, a takeover and a catch-up
+                   put       a Put and Next phase in the empty sandbox
+                   playback  steps, seeks and frames in the second half of four runs
+                   lessons   the lessons' transitions`;
+
+const PARTS = ['steps', 'put', 'playback', 'lessons'];
 
 const CLERKS = ['C1', 'C2', 'C3'];
 const CALLS_PER_CLERK = 170;
@@ -74,8 +80,8 @@ const RUNS = [
 
 /** The share of late frames varies too much for one visit to tell two builds apart. */
 const LESSON_VISITS = 3;
-/** A page has only one first Put. */
-const PUT_VISITS = 5;
+/** A page has only one first Put, and takes its first steps only once. */
+const FIRST_VISITS = 5;
 
 const LESSONS = [
   ['cluster, phone', 'course/02-two-phases', PHONE],
@@ -97,14 +103,15 @@ function readArguments() {
         samples: { type: 'string', default: '20' },
         'same-view': { type: 'boolean' },
         details: { type: 'boolean' },
-        lessons: { type: 'boolean' },
-        put: { type: 'boolean' },
+        only: { type: 'string' },
       },
     });
     const [otherDist, ...extra] = positionals;
     const samples = Number(values.samples);
     if (otherDist === undefined || extra.length > 0) fail('Expected one folder to compare with.');
     if (!Number.isInteger(samples) || samples < 1) fail('--samples must be a positive integer.');
+    const parts = PARTS.filter((part) => part === (values.only ?? part));
+    if (parts.length === 0) fail(`There is no part called "${values.only}".`);
     for (const folder of [otherDist, values.dist ?? otherDist])
       if (!existsSync(join(folder, 'index.html'))) fail(`${folder} contains no index.html.`);
     const otherView = values['same-view'] ? 'sandbox' : 'bench';
@@ -114,8 +121,7 @@ function readArguments() {
       ownView: values.details ? 'bench' : 'sandbox',
       ownDist: values.dist,
       samples,
-      isLessonsOnly: values.lessons,
-      isPutOnly: values.put,
+      parts,
     } as const;
   } catch (error) {
     return fail((error as Error).message);
@@ -128,16 +134,19 @@ function countEvents(scenario: string): number {
   return runToVerdict(decoded.scenario).events;
 }
 
-const { otherDist, otherView, ownView, ownDist, samples, isLessonsOnly, isPutOnly } =
-  readArguments();
+const { otherDist, otherView, ownView, ownDist, samples, parts } = readArguments();
 const ownAddress = await serve(ownDist ?? (await buildPage()));
 const otherAddress = await serve(otherDist);
 const browser = await chromium.launch(launchOptions(recordedBrowser()));
-if (!isLessonsOnly) {
-  const costs = await compareFirstPuts(browser, [ownAddress, otherAddress], LAPTOP, PUT_VISITS);
+if (parts.includes('steps')) {
+  const costs = await compareFirstSteps(browser, [ownAddress, otherAddress], FIRST_VISITS);
+  printComparison('first steps, ms', costs);
+}
+if (parts.includes('put')) {
+  const costs = await compareFirstPuts(browser, [ownAddress, otherAddress], LAPTOP, FIRST_VISITS);
   printComparison('empty sandbox', costs);
 }
-for (const [name, scenario, viewport] of isLessonsOnly || isPutOnly ? [] : RUNS) {
+for (const [name, scenario, viewport] of parts.includes('playback') ? RUNS : []) {
   const length = countEvents(scenario);
   const pages = await Promise.all([
     openPlaybackDriver(browser, {
@@ -159,7 +168,7 @@ for (const [name, scenario, viewport] of isLessonsOnly || isPutOnly ? [] : RUNS)
   for (const page of pages) await page.close();
 }
 const lateFrames: ComparedMetric[] = [];
-for (const [what, id, viewport] of isPutOnly ? [] : LESSONS) {
+for (const [what, id, viewport] of parts.includes('lessons') ? LESSONS : []) {
   const measure = (address: string) => measureLateFrames(browser, address, id, viewport);
   const visits: [number, number][] = [];
   for (let i = 0; i < LESSON_VISITS; i++)
@@ -167,6 +176,7 @@ for (const [what, id, viewport] of isPutOnly ? [] : LESSONS) {
   const getMedian = (build: 0 | 1): number => median(visits, (visit) => visit[build]) ?? Number.NaN;
   lateFrames.push({ what, values: [getMedian(0), getMedian(1)] });
 }
-if (!isPutOnly) printComparison('late transition frames at 4× throttling, %', lateFrames);
+if (lateFrames.length > 0)
+  printComparison('late transition frames at 4× throttling, %', lateFrames);
 await browser.close();
 process.exit();

@@ -4,11 +4,8 @@ import { chromium } from 'playwright-core';
 import { serve } from '../bin/servePage.mjs';
 import { launchOptions, recordedBrowser } from '../scripts/browser/record.ts';
 import { buildPage } from '../scripts/build/build.ts';
-import type { Branch } from '../src/engine/history/branch.ts';
-import { encodeSharedRun } from '../src/engine/scenario/sharing/link/sharedRun.ts';
 import { UNHEALTHY_RUNS } from '../src/testing/engine/unhealthyRuns.testkit.ts';
-import { selectionTargetSchema } from '../src/web/services/url/sessionLink.ts';
-import { type OpenRun, openRun, type StepCosts, VIEWS, type View } from './page/stepCosts.ts';
+import { openRun, type StepCosts, VIEWS, type View } from './page/stepCosts.ts';
 import { printTable, show } from './report.ts';
 
 // `npm run bench -- steps`: checks that a step, a seek and a frame cost no more in a run of ten times the usual length.
@@ -36,13 +33,6 @@ const samples = Number(options.samples);
 const address = await serve(options.dist ?? (await buildPage()));
 const browser = await chromium.launch(launchOptions(recordedBrowser()));
 
-function openBranch({ run, runPath, length, snapshot }: Branch): Promise<OpenRun> {
-  const shared = { scenario: run.scenario, path: runPath(), cursor: length, snapshot };
-  const link = encodeSharedRun({ ...shared, origin: null, selection: null }, selectionTargetSchema);
-  if (!link.ok) throw new Error(link.reason);
-  return openRun(browser, address, link.text, length);
-}
-
 const getBlock = ({ usual, long }: Row): StepCosts['block'] =>
   usual.block.ms > long.block.ms ? usual.block : long.block;
 const describeCost = ({ usual, long }: Row, action: (typeof ACTIONS)[number]): string =>
@@ -68,8 +58,8 @@ for (const run of UNHEALTHY_RUNS)
     const views = VIEWS.filter((view) => only.test(getName(view)));
     if (!views[0]) continue;
     const pages = await Promise.all([
-      openBranch(run.play(protocol, 1)),
-      openBranch(run.play(protocol, 10)),
+      openRun(browser, address, run.play(protocol, 1)),
+      openRun(browser, address, run.play(protocol, 10)),
     ]);
     // Both pages act at the same time, so that any other load on the machine affects both alike.
     const measure = (view: View, count: number): Promise<[StepCosts, StepCosts]> =>

@@ -1,7 +1,10 @@
 import { max, sum } from 'd3-array';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Page, ViewportSize } from 'playwright-core';
+import type { Branch } from '../../src/engine/history/branch.ts';
 import { PICTURE_NAMES } from '../../src/engine/narration/facts/focus/pictures.ts';
+import { encodeSharedRun } from '../../src/engine/scenario/sharing/link/sharedRun.ts';
 import { PANEL_TABS } from '../../src/web/services/details.ts';
+import { selectionTargetSchema } from '../../src/web/services/url/sessionLink.ts';
 import { closeFrameGate, type FrameGate, installFrameGate } from './frameGate.ts';
 import type { CpuMs } from './meter.ts';
 
@@ -22,6 +25,8 @@ export interface StepCosts {
 export interface OpenRun {
   readonly page: Page;
   measure(view: View, samples: number): Promise<StepCosts>;
+  /** Clicks *Step* `count` times, and returns the mean cost. */
+  measureSteps(view: View, count: number): Promise<CpuMs>;
 }
 
 const VIEWPORT = { width: 1440, height: 900 };
@@ -40,23 +45,39 @@ const GOLDEN_FRACTION = 0.618034;
 const toButton = (name: string): string =>
   `[role="toolbar"][aria-label="Playback"] [aria-label="${name}"]`;
 
-/** @param link the value of `#run=`, for a run of `length` events */
+/** Opens the branch's run by its link, paused at its last event. */
 export async function openRun(
   browser: Browser,
   address: string,
-  link: string,
-  length: number,
+  { run, runPath, length, snapshot }: Branch,
+  viewport: ViewportSize = VIEWPORT,
 ): Promise<OpenRun> {
-  const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
+  const shared = { scenario: run.scenario, path: runPath(), cursor: length, snapshot };
+  const link = encodeSharedRun({ ...shared, origin: null, selection: null }, selectionTargetSchema);
+  if (!link.ok) throw new Error(link.reason);
+  const page = await browser.newPage({ viewport, serviceWorkers: 'block' });
   page.setDefaultTimeout(LOAD_TIMEOUT_MS);
   await installFrameGate(page);
-  await page.goto(`${address}#paused&view=sandbox&run=${link}`);
-  await page.locator(`[aria-label="Position"][aria-valuetext^="Event ${length} of "]`).waitFor();
+  await page.goto(`${address}#paused&view=sandbox&run=${link.text}`);
+  const atStart = page.locator(`[aria-label="Position"][aria-valuetext^="Event ${length} of "]`);
+  await atStart.waitFor();
   await page.getByRole('combobox', { name: 'Speed' }).selectOption(SPEED);
   await page.evaluate(() => document.fonts.ready.then(() => {}));
   const gate = await closeFrameGate(page);
   await gate.renderFrames(IDLE_FRAMES);
-  return { page, measure: (view, samples) => measureView(page, gate, length, view, samples) };
+  return {
+    page,
+    measure: (view, samples) => measureView(page, gate, length, view, samples),
+    async measureSteps(view, count) {
+      await showView(page, gate, view);
+      await gate.renderFrames(IDLE_FRAMES);
+      const costs: CpuMs[] = [];
+      for (let i = 0; i < count; i++)
+        costs.push(await gate.press(toButton('Step')), ...(await gate.renderFrames(SETTLE_FRAMES)));
+      if (count > 0 && (await atStart.count()) > 0) throw new Error('The run did not advance.');
+      return sum(costs) / count;
+    },
+  };
 }
 
 /** Makes the click that shows a view, and returns its cost. */

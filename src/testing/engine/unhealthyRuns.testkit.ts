@@ -58,26 +58,26 @@ function open(scenario: Scenario): Branch {
   return branch;
 }
 
-function openSandbox(protocol: ProtocolName, clerks = 1, peers = 3): Branch {
+export function openSandbox(protocol: ProtocolName, clerks = 1, peers = 3): Branch {
   const scenario = createNewRun(createSandboxScenario(), { protocol, clerks, peers });
   return open({ ...scenario, cluster: { ...scenario.cluster, timers: getUsualTimers(protocol) } });
 }
 
-function act(branch: Branch, action: UntimedEvent<ClusterCall>): void {
+export function act(branch: Branch, action: UntimedEvent<ClusterCall>): void {
   branch.apply({ ...action, at: branch.snapshot.world.now });
 }
 
-function playUntil(branch: Branch, isReached: () => boolean): Branch {
+export function playUntil(branch: Branch, isReached: () => boolean): Branch {
   while (!isReached()) if (!branch.forward()) throw new Error('The run ended early.');
   return branch;
 }
 
-function playEvents(branch: Branch, count: number): Branch {
+export function playEvents(branch: Branch, count: number): Branch {
   const end = branch.length + count;
   return playUntil(branch, () => branch.length >= end);
 }
 
-const listServers = ({ snapshot }: Branch): Address[] =>
+export const listServers = ({ snapshot }: Branch): Address[] =>
   snapshot.world.nodes.map(({ address }) => address);
 
 /** Returns a server that is not a leader. */
@@ -87,7 +87,7 @@ function findFollower(branch: Branch): Address {
 }
 
 /** Queues `count` Puts at a client, as *Send many requests…* does. */
-function sendPuts(branch: Branch, client: number, count: number, servers: Address[]): void {
+export function sendPuts(branch: Branch, client: number, count: number, servers: Address[]): void {
   const node = branch.snapshot.world.clerks[client]?.address as Address;
   const calls = Array.from({ length: count }, (_, i) => {
     const key = KEYS[i % KEYS.length] as string;
@@ -100,7 +100,7 @@ function sendPuts(branch: Branch, client: number, count: number, servers: Addres
 const MAX_BATCH = 200;
 
 /** Sends `count` Puts from the first client, in batches, and plays until all are answered. */
-function playPuts(branch: Branch, count: number, servers: Address[]): void {
+export function playPuts(branch: Branch, count: number, servers: Address[]): void {
   for (let sent = 0; sent < count; sent += MAX_BATCH) {
     sendPuts(branch, 0, Math.min(MAX_BATCH, count - sent), servers);
     playUntil(branch, () => !hasBusyClient(branch.snapshot.world));
