@@ -134,20 +134,22 @@ interface ColumnNeeds {
  */
 function measureColumn(column: StripColumn, hasTitle: boolean, isSingle: boolean): ColumnNeeds {
   const shortTitle = isSingle ? TITLE_WIDTH.short : TITLE_WIDTH.withMenu;
-  const getHeadWidth = (view: StripRole): number =>
-    getNameWidth(view) + getWordsWidth(view, isSingle) + (hasTitle ? TITLE_WIDTH.long : 0);
-  const needs = column.candidates.flatMap((view) => {
+  const needs = column.candidates.map((view) => {
+    const name = getNameWidth(view);
+    const words = getWordsWidth(view, isSingle);
+    const head = name + words + (hasTitle ? TITLE_WIDTH.long : 0);
     const hasRoomBelowName = getRowStates(view).others.length === 0;
-    return [
+    const min = Math.max(
       getMinRowWidth(view, isSingle),
-      hasRoomBelowName ? getWordsWidth(view, isSingle) : getHeadWidth(view),
-      hasTitle ? getNameWidth(view) + shortTitle : 0,
-    ];
+      hasRoomBelowName ? words : head,
+      hasTitle ? name + shortTitle : 0,
+    );
+    return { min, head };
   });
   return {
     column,
-    min: Math.max(...needs),
-    head: Math.max(...column.candidates.map(getHeadWidth)),
+    min: Math.max(...needs.map(({ min }) => min)),
+    head: Math.max(...needs.map(({ head }) => head)),
   };
 }
 

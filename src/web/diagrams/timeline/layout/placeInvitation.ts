@@ -1,4 +1,4 @@
-import { type Box, boxesOverlap, type Size } from '#lib/geometry';
+import { type Box, boxesOverlap, type Size, segmentCrossesBox } from '#lib/geometry';
 import type { TimelineArrow } from '../types/marks.ts';
 import { getBoxDistance } from './geometry/geometry.ts';
 import type { PlacedArrow } from './labels/placement.ts';
@@ -63,7 +63,8 @@ export function placeInvitation(
     const isInPlot = box.x >= layout.left && box.x + box.width <= layout.width;
     const middle = box.y + box.height / 2;
     const isOnLane = lanes.ys.some((y) => Math.abs(y - middle) < box.height / 2 + LANE_CLEARANCE);
-    if (!isInPlot || isOnLane) return false;
+    // In a crowded round most boxes lie on an arrow, which is much quicker to see than a distance.
+    if (!isInPlot || isOnLane || arrows.some((one) => segmentCrossesBox(one, box))) return false;
     if (taken.some((other) => boxesOverlap(box, other, CLEARANCE))) return false;
     const distance = Math.max(CLEARANCE, getBoxDistance(own, box));
     const isFarAside = ({ x1, x2 }: PlacedArrow): boolean =>
