@@ -19,7 +19,9 @@ function useForecastEnd(): number {
   return useSession(({ player, keepsSending, trace, eventIndex, snapshot }) => {
     const willRest = player === 'autoplaying' && !keepsSending;
     if (!willRest) return 0;
-    return getForecast(records, { trace, eventIndex, snapshot, records }, false)?.eventIndex ?? 0;
+    return (
+      getForecast(records, { trace, eventIndex, snapshot, records }, 'ifKnown')?.eventIndex ?? 0
+    );
   });
 }
 

@@ -4,7 +4,7 @@ import type { BranchStep } from '../../history/branch.ts';
 import type { BranchRecords } from '../../history/branchRecords.ts';
 import { isAction } from '../../history/externalEvents.ts';
 import { createRunTraceBuilder } from '../../history/runTrace.ts';
-import { MAX_ROUTINE_EVENTS } from '../../history/visibleChanges.ts';
+import { hasMessageInFlight, MAX_ROUTINE_EVENTS } from '../../history/visibleChanges.ts';
 import type { RunSource } from '../../narration/facts/recentEvents.ts';
 import { isStopToPlay } from '../../narration/stops/rest.ts';
 import { getStops, type Stop } from '../../narration/stops/stops.ts';
@@ -24,7 +24,7 @@ export interface Forecast extends RunSource {
 
 /**
  * The maximum number of events that a forecast covers. A run that takes longer to become idle has
- * no forecast.
+ * a forecast only while the user steps through it.
  */
 const MAX_STEPS_TO_REST = 400;
 /**
@@ -32,6 +32,15 @@ const MAX_STEPS_TO_REST = 400;
  * show whether the run stays idle or keeps retrying in vain.
  */
 const MAX_STEPS = MAX_STEPS_TO_REST + MAX_ROUTINE_EVENTS;
+/** The number of events that a forecast covers if the user steps through a run that has no end in sight. */
+const STEPS_WITHOUT_REST = 60;
+
+/**
+ * When a forecast is simulated. `ifKnown` only returns one that exists, and `always` simulates one
+ * if necessary. So does `forSteps`, which also looks a little ahead in a run that does not become
+ * idle, such as a duel, because *Step* goes on where playback rests.
+ */
+export type ForecastUse = 'ifKnown' | 'always' | 'forSteps';
 
 /**
  * The lists in a run's trace that grow with the run and have cached indexes. A forecast's copies of
@@ -43,6 +52,8 @@ interface Attempt {
   readonly start: RunSource;
   readonly steps: readonly BranchStep[];
   readonly forecast: Forecast | null;
+  /** Whether the forecast ends at an arbitrary event, and so serves only steps. */
+  readonly isCutOff?: boolean;
 }
 
 const LATEST_ATTEMPTS = new WeakMap<CurrentBranchReader, Attempt>();
@@ -50,20 +61,29 @@ const LATEST_ATTEMPTS = new WeakMap<CurrentBranchReader, Attempt>();
 /**
  * Returns the run as it will be once it becomes idle, or null if that is not known. It returns the
  * same object for as long as the run follows that forecast.
- * @param mayBegin whether to simulate a new forecast if there is no valid one
  */
 export function getForecast(
   record: CurrentBranchReader,
   now: RunSource,
-  mayBegin: boolean,
+  use: ForecastUse,
 ): Forecast | null {
   const latest = LATEST_ATTEMPTS.get(record);
-  if (latest && isOnCourse(latest, now)) return latest.forecast;
-  if (!mayBegin) return null;
-  const attempt = simulate(record, now);
+  const isUsable = use === 'forSteps' ? latest?.forecast : !latest?.isCutOff;
+  if (latest && isUsable && isOnCourse(latest, now)) return latest.forecast;
+  if (latest?.forecast && use === 'forSteps' && isLaterInRequest(latest.start, now))
+    return latest.forecast;
+  if (use === 'ifKnown') return null;
+  const attempt = simulate(record, now, use);
   LATEST_ATTEMPTS.set(record, attempt);
   return attempt.forecast;
 }
+
+/** Whether the user has stepped back from `start`, but not to before its request or far from it. */
+const isLaterInRequest = (start: RunSource, now: RunSource): boolean =>
+  start.trace.messages === now.trace.messages &&
+  start.snapshot.facts.calls.length === now.snapshot.facts.calls.length &&
+  now.eventIndex < start.eventIndex &&
+  now.eventIndex > start.eventIndex - STEPS_WITHOUT_REST;
 
 function isOnCourse(
   { start, steps }: Attempt,
@@ -87,16 +107,20 @@ function isOnCourse(
 
 /**
  * Yields the events after the cursor that belong in the current timeline. It stops at the user's
- * next request or action, or after `MAX_STEPS` events.
+ * next request or action, or after `limit` events.
  */
-function* readAhead(record: CurrentBranchReader, start: RunSource): Generator<BranchStep> {
+function* readAhead(
+  record: CurrentBranchReader,
+  start: RunSource,
+  limit = MAX_STEPS,
+): Generator<BranchStep> {
   for (const step of record.stepsAfter(start.eventIndex)) {
     // The next request gets a timeline of its own, but a fault that a what-if repeats is part of
     // this one.
     const beginsRequest = step.after.facts.calls.length > step.before.facts.calls.length;
     const isUnknownAction = isAction(step) && !start.trace.actions.includes(step.eventIndex);
     const isUsers = (beginsRequest || isUnknownAction) && !step.experiment;
-    if (isUsers || step.eventIndex > start.eventIndex + MAX_STEPS) return;
+    if (isUsers || step.eventIndex > start.eventIndex + limit) return;
     yield step;
   }
 }
@@ -108,7 +132,7 @@ function* readAhead(record: CurrentBranchReader, start: RunSource): Generator<Br
 function findStopsAhead(
   record: CurrentBranchReader,
   start: RunSource,
-): { readonly stops: readonly Stop[]; readonly steps: BranchStep[] } {
+): { readonly stops: readonly Stop[]; readonly steps: readonly BranchStep[] } {
   const { eventIndex, trace } = start;
   const steps: BranchStep[] = [];
   function* stepsAfter(from: number): Generator<BranchStep> {
@@ -132,13 +156,19 @@ function findStopsAhead(
   return { stops: [...getStops(cursor)], steps };
 }
 
-function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
+function simulate(record: CurrentBranchReader, start: RunSource, use: ForecastUse): Attempt {
   const { run } = record.getCurrentRun();
-  const { stops, steps } = findStopsAhead(record, start);
+  const { stops, steps: read } = findStopsAhead(record, start);
   const rest = stops.findLast((stop) => isStopToPlay(stop, start.eventIndex));
   const length = rest ? rest.step.eventIndex - start.eventIndex : 0;
-  if (length > MAX_STEPS_TO_REST) return { start, steps, forecast: null };
-  steps.length = length;
+  const isTooFar = length > MAX_STEPS_TO_REST;
+  const isBusyAtRest = hasMessageInFlight((rest?.step.after ?? start.snapshot).world);
+  const isCutOff =
+    use === 'forSteps' && (isTooFar || (isBusyAtRest && length < STEPS_WITHOUT_REST));
+  if (isTooFar && !isCutOff) return { start, steps: read, forecast: null };
+  const steps = isCutOff
+    ? [...readAhead(record, start, STEPS_WITHOUT_REST)]
+    : read.slice(0, length);
   const trace = createRunTraceBuilder(run, start);
   const copied = trace.snapshot();
   for (const list of LONG_LISTS) noteCopy<unknown>(copied[list], start.trace[list]);
@@ -150,7 +180,7 @@ function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
     run,
     stops,
     trace: trace.snapshot(),
-    eventIndex: start.eventIndex + length,
+    eventIndex: start.eventIndex + steps.length,
     snapshot: steps.at(-1)?.after ?? start.snapshot,
     records: {
       eventAt: (index: number) => getStep(index)?.event ?? record.eventAt(index),
@@ -158,5 +188,5 @@ function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
       snapshotAt: (index: number) => getStep(index)?.after ?? record.snapshotAt(index),
     },
   };
-  return { start, steps, forecast };
+  return { start, steps, forecast, isCutOff };
 }

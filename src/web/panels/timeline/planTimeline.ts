@@ -60,10 +60,10 @@ function findForecast(
   { forecastUse }: TimelineOptions,
   record: CurrentBranchReader,
 ): Forecast | null {
-  if (forecastUse === 'never') return null;
+  if (forecastUse === null) return null;
   // A panel whose rendering is throttled may still show a branch that the session has left.
   const isOnCurrentBranch = present.snapshot === record.snapshotAt(present.eventIndex);
-  return isOnCurrentBranch ? getForecast(record, present, forecastUse === 'always') : null;
+  return isOnCurrentBranch ? getForecast(record, present, forecastUse) : null;
 }
 
 /**

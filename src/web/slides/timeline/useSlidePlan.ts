@@ -32,7 +32,7 @@ export function useSlidePlan(
     [followsScript, scenario, lastSlide, vocabulary, isPhone],
   );
   const forecast = useMemo(
-    () => (isWhatIf ? getForecast(record, source, true) : null),
+    () => (isWhatIf ? getForecast(record, source, 'always') : null),
     [isWhatIf, record, source],
   );
   // Playback of the user's change may end before the run is idle, and then needs no space for the
