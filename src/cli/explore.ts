@@ -11,7 +11,6 @@ import {
   findPriorViolation,
   findStartBeforeViolation,
   isInformativeResult,
-  isSearchableEvent,
   PROBE_BOUNDS,
 } from '#engine/scenario/explore/startingPoints';
 import type { ExploreRequest, SearchBounds, SearchResult } from '#engine/scenario/explore/types';
@@ -22,6 +21,7 @@ import { recordAsScenario } from '#engine/scenario/sharing/record/recordAsScenar
 import { MAX_RUN_EVENTS, runGeneratorToEnd } from '#engine/scenario/sharing/replay';
 import type { ClusterEvent } from '#protocols/api/world';
 import { renderPhrase } from '#protocols/shared/phrase';
+import { hasTrait } from '#simulator/eventTraits';
 import { type FlagValues, runCommand } from './command.ts';
 import { readScenarioFile } from './readScenarioFile.ts';
 
@@ -111,7 +111,9 @@ function explore(file: string, { from, ...given }: FlagValues): ResultLine {
     return {
       ...{ file, verdict: 'violation', states: 1, transitions: 0, depth: 0, seconds: 0 },
       ...{ violatedAt: prior.step, tryFrom: before.from, tryBounds: before.bounds, scope },
-      ...(!isSearchableEvent(prior.event) && { caveats: [describeUnsearchableEvent(prior.step)] }),
+      ...(!hasTrait(prior.event, 'searchable') && {
+        caveats: [describeUnsearchableEvent(prior.step)],
+      }),
       ...{ violated: prior.property, counterexample: scenarioToJson(scenario) },
     };
   }

@@ -4,6 +4,7 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot } from '#protocols/shared/ballot';
 import { formatAddress } from '#simulator/address';
 import type { DeliveryResult, LossReason } from '#simulator/events';
+import { hasTrait } from '#simulator/eventTraits';
 import { getSlotFacts } from '../safety/recordFacts.ts';
 import { createBoundedBuffer, type ExportResult } from './boundedBuffer.ts';
 import { formatEntryLabel, formatMessageLabel, formatStepTitle } from './labels.ts';
@@ -53,21 +54,8 @@ function linesOf(step: StepWithBefore, whole: string): string[] {
  */
 function noteOf(step: StepWithBefore, whole: string): string[] {
   const { event } = step;
-  switch (event.type) {
-    case 'deliver':
-    case 'fire':
-    case 'wait':
-    case 'drop':
-      return [];
-    case 'call':
-    case 'crash':
-    case 'restart':
-    case 'pause':
-    case 'resume':
-      return [note(formatAddress(event.node), formatStepTitle(step))];
-    default:
-      return [note(whole, formatStepTitle(step))];
-  }
+  if (hasTrait(event, 'scheduled') || event.type === 'wait' || event.type === 'drop') return [];
+  return [note('node' in event ? formatAddress(event.node) : whole, formatStepTitle(step))];
 }
 
 function arrowsOf({ outcome }: StepWithBefore): string[] {

@@ -1,4 +1,5 @@
 import { type Address, formatAddress } from '#simulator/address';
+import { hasTrait } from '#simulator/eventTraits';
 import {
   type BoundedBuffer,
   createBoundedBuffer,
@@ -71,10 +72,7 @@ function begin({ initial }: RecordedRun, buffer: BoundedBuffer, clocks: Clocks):
  * network. Crashing, pausing and resuming count as events of the affected node.
  */
 function hostOf({ event, outcome }: StepWithBefore): Address | null {
-  if (outcome.node !== null) return outcome.node;
-  return event.type === 'crash' || event.type === 'pause' || event.type === 'resume'
-    ? event.node
-    : null;
+  return outcome.node ?? (hasTrait(event, 'server') ? event.node : null);
 }
 
 /** Returns the id of the message that was received in this step, or null if none was. */

@@ -4,6 +4,7 @@ import type {
   Scenario,
   ScriptHighlightTarget,
   ScriptPanelName,
+  ScriptVerb,
 } from '../scenario/format/index.ts';
 import { isExperiment, type SteppingMode, stopsOnlyAtCaptions } from '../scenario/runKinds.ts';
 import type { QuizQuestion } from './questions.ts';
@@ -93,7 +94,7 @@ export interface ExperimentTopic {
   readonly stopsOnlyAtCaptions: boolean;
 }
 
-const PASSING_VERBS: readonly string[] = ['run', 'drop', 'expect', 'propose', 'start'];
+const PASSING_VERBS: readonly ScriptVerb[] = ['run', 'drop', 'expect', 'propose', 'start'];
 
 function findStepsBeforeCaption({ script }: Scenario): ReadonlySet<number> {
   const steps = new Set<number>();

@@ -16,6 +16,7 @@ import type { NotableKind } from '#protocols/shared/presenter';
 import type { Value } from '#protocols/shared/value';
 import type { ServerStatus } from '#protocols/shared/viewModels';
 import type { Address } from '#simulator/address';
+import { type EventTypeWith, hasTrait } from '#simulator/eventTraits';
 import { isLinkCut } from '#simulator/links';
 import type { CutLink } from '#simulator/world';
 import type { EventStep, Snapshot } from '../scenario/run.ts';
@@ -66,7 +67,7 @@ export interface DecisionEvent extends BaseEvent {
 }
 
 export interface StatusEvent extends BaseEvent {
-  readonly kind: 'crash' | 'restart' | 'pause' | 'resume' | 'lead';
+  readonly kind: EventTypeWith<'server'> | 'lead';
   readonly server: Address;
   /** Whether the server restarted with an empty disk. */
   readonly hasLostDisk?: boolean;
@@ -133,8 +134,6 @@ export interface MarkedStep extends EventStep {
 type WithoutBase<T> = T extends BaseEvent ? Omit<T, keyof BaseEvent> : never;
 export type Happening = WithoutBase<SlotEvent>;
 
-const STATUS_KINDS = ['crash', 'restart', 'pause', 'resume'] as const;
-
 export const isPresent = ({ status, isCutOff }: ServerStanding): boolean =>
   status === 'up' && !isCutOff;
 
@@ -179,9 +178,8 @@ export function findSlotEvents(
   const replacedCuts = event.type === 'partition' ? listMendedLinks(step) : [];
   if (changesNetwork)
     happenings.push({ kind: 'network', ...(replacedCuts.length > 0 && { replacedCuts }) });
-  const status = STATUS_KINDS.find((kind) => kind === event.type);
-  if (status && 'node' in event)
-    happenings.push({ kind: status, server: event.node, hasLostDisk: hasLostDisk(step) });
+  if (hasTrait(event, 'server'))
+    happenings.push({ kind: event.type, server: event.node, hasLostDisk: hasLostDisk(step) });
   const actor = outcome.node ?? 0;
   const isNewLeader = servers[actor - 1]?.isLeader && !previous.servers[actor - 1]?.isLeader;
   if (isNewLeader) happenings.push({ kind: 'lead', server: actor });

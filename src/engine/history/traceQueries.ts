@@ -1,6 +1,6 @@
 /*
- * Queries on a trace (the index of what has happened in a run). They find events by binary search,
- * so they stay fast in a long run. A range of events includes both its first and its last event.
+ * Queries on a trace. They find events by binary search, so they stay fast in a long run. A range
+ * of events includes both its first and its last event.
  */
 
 import { bisector } from 'd3-array';
@@ -11,10 +11,7 @@ import type { LibraryCall } from './libraryCalls.ts';
 import type { RunTrace, TracedMessage } from './runTrace.ts';
 import type { ClusterStanding, NetworkEvent, SlotEvent, StatusEvent } from './slotTrace.ts';
 
-/**
- * A position in a run: the index of the event at the cursor, the state after that event, and the
- * trace (the index of what has happened in the run).
- */
+/** A position in a run: the index of the event at the cursor, the state after it, and the trace. */
 export interface Position {
   readonly trace: RunTrace;
   readonly eventIndex: number;
@@ -112,7 +109,17 @@ export const listActionsBetween = (
 
 export type FaultOrRepair = StatusEvent | NetworkEvent;
 
-const FAULT_KINDS: readonly string[] = ['crash', 'restart', 'pause', 'resume', 'network'];
+const IS_FAULT_OR_REPAIR: Readonly<Record<SlotEvent['kind'], boolean>> = {
+  crash: true,
+  restart: true,
+  pause: true,
+  resume: true,
+  network: true,
+  proposal: false,
+  decision: false,
+  lead: false,
+  quiet: false,
+};
 
 /**
  * Returns the crashes, restarts, pauses, resumes and network changes between two events, both
@@ -125,7 +132,7 @@ export const listFaultsBetween = (
 ): readonly FaultOrRepair[] =>
   listActionsBetween(trace, first, last)
     .flatMap((at) => listBetween(trace.slotEvents, at, at))
-    .filter((event): event is FaultOrRepair => FAULT_KINDS.includes(event.kind));
+    .filter((event): event is FaultOrRepair => IS_FAULT_OR_REPAIR[event.kind]);
 
 /**
  * Whether the user or the script acted on an individual message between two events, for example by

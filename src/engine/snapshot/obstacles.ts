@@ -4,7 +4,9 @@ import { capitalize } from '#protocols/shared/protocolLabels';
 import { formatServers } from '#protocols/shared/ruleText';
 import type { ServerRole, ServerStatus } from '#protocols/shared/viewModels';
 import { type Address, formatAddress } from '#simulator/address';
+import { ALL_IMPAIRMENTS, type Impairment, listImpairedServers } from '#simulator/impairments';
 import { isLinkCut } from '#simulator/links';
+import { findBlockage } from '#simulator/network';
 import { getNode } from '#simulator/world';
 import type { Snapshot } from '../scenario/run.ts';
 import { getCurrentAcceptors, getCurrentConfiguration, isCutOff } from './cutOff.ts';
@@ -100,12 +102,8 @@ export const isOrAre = (count: number): string => (count === 1 ? 'is' : 'are');
 /** Whether a request from `from` would reach `to`, and its reply would get back. */
 export function canCall(world: ClusterWorld, from: Address, to: Address): boolean {
   if (from === to) return true;
-  const { cuts } = world;
   return (
-    isUp(world, to) &&
-    !getNode(world, to).deaf &&
-    !isLinkCut(cuts, from, to) &&
-    !isLinkCut(cuts, to, from)
+    isUp(world, to) && !findBlockage(world, from, to, false) && !findBlockage(world, to, from, true)
   );
 }
 
@@ -251,15 +249,27 @@ export function describeDownServers(world: ClusterWorld): string | null {
   );
 }
 
+/** The clause for each impairment that can prevent progress. */
+const IMPAIRMENT_CLAUSES: Readonly<Record<Impairment, ((servers: string) => string) | null>> = {
+  deaf: (servers) => `requests to ${servers} are blocked`,
+  slow: null,
+};
+
 /**
  * Returns a clause about the network faults between running nodes, such as "the network is
  * partitioned". Returns null if there are none.
  */
 export function describeNetworkFault(world: ClusterWorld): string | null {
   const cuts = world.cuts.filter(({ from, to }) => isUp(world, from) && isUp(world, to));
-  const deaf = world.nodes.filter((node) => node.deaf && node.status === 'up').map(getAddress);
   const [first] = cuts;
-  if (!first) return deaf.length > 0 ? `requests to ${formatServers(deaf)} are blocked` : null;
+  if (!first) {
+    for (const impairment of ALL_IMPAIRMENTS) {
+      const servers = listImpairedServers(world, impairment).filter((one) => isUp(world, one));
+      const clause = servers.length > 0 && IMPAIRMENT_CLAUSES[impairment]?.(formatServers(servers));
+      if (clause) return clause;
+    }
+    return null;
+  }
   if (getPartitionGroups(world)) return 'the network is partitioned';
   const [from, to] = [formatAddress(first.from), formatAddress(first.to)];
   if (cuts.length === 1) return `the link from ${from} to ${to} is cut`;

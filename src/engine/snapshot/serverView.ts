@@ -9,6 +9,7 @@ import { applyBugs } from '#protocols/shared/bug';
 import type { ServerContext } from '#protocols/shared/presenter';
 import type { ServerView } from '#protocols/shared/viewModels';
 import type { Address } from '#simulator/address';
+import { listImpairments } from '#simulator/impairments';
 import { findServer } from '#simulator/world';
 import { getSlotFacts } from '../safety/recordFacts.ts';
 import type { Snapshot } from '../scenario/run.ts';
@@ -19,11 +20,10 @@ export function getServerContext(
   { world, facts }: Snapshot,
   address: Address,
 ): ServerContext<ClusterTypes> {
-  const { status = 'up', deaf = false, state = null } = findServer(world, address) ?? {};
+  const { status = 'up', state = null } = findServer(world, address) ?? {};
   return {
     address,
     status,
-    deaf,
     state,
     data: getServerDataAt(world, address),
     withEnabledBugs: (rules, bugs) =>
@@ -42,14 +42,13 @@ export function getServerContext(
 
 export function getServerView(snapshot: Snapshot, address: Address, slot: number): ServerView {
   const server = getServerContext(snapshot, address);
-  const { status, deaf, data } = server;
+  const { status, data } = server;
   const { vote = null, decided = null } = getSlotState(data, slot) ?? {};
   return {
     ...getPresenter(snapshot.protocol).describeServer(server, slot),
     address,
     status,
-    deaf,
-    isSlow: findServer(snapshot.world, address)?.isSlow ?? false,
+    impairments: listImpairments(findServer(snapshot.world, address)),
     slot,
     accepted: vote,
     decided,

@@ -4,8 +4,7 @@
  */
 
 import { type Address, formatAddress } from '#simulator/address';
-import { isLinkCut } from '#simulator/links';
-import { getNode } from '#simulator/world';
+import { findBlockage } from '#simulator/network';
 import type { Snapshot } from '../../scenario/run.ts';
 import { isCutOff } from '../../snapshot/cutOff.ts';
 import { getCutOffServers, isUp } from '../../snapshot/obstacles.ts';
@@ -14,10 +13,7 @@ import { getTimeouts } from '../../snapshot/timeouts.ts';
 
 const canSend = ({ world }: Snapshot, from: Address, to: Address): boolean =>
   from === to ||
-  (world.weather.loss < 1 &&
-    isUp(world, to) &&
-    !getNode(world, to).deaf &&
-    !isLinkCut(world.cuts, from, to));
+  (world.weather.loss < 1 && isUp(world, to) && !findBlockage(world, from, to, false));
 
 /** Whether the server's messages reach a majority, although too few answers get back to it. */
 export const canOnlySend = (snapshot: Snapshot, server: Address): boolean =>

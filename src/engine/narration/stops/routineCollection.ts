@@ -11,8 +11,9 @@
 
 import { group } from 'd3-array';
 import { getProtocol } from '#protocols/registry/protocols';
+import { isFaultOrRepair } from '#simulator/eventTraits';
 import type { BranchStep } from '../../history/branch.ts';
-import { isFaultOrRepair, type RunTrace } from '../../history/runTrace.ts';
+import type { RunTrace } from '../../history/runTrace.ts';
 import { listServers } from '../../snapshot/connectedServers.ts';
 import { getHighestMin, getLogProgress } from '../../snapshot/logMarkers.ts';
 import type { LagFollower } from './followLags.ts';

@@ -11,11 +11,9 @@ import {
   wholeNumber,
 } from './primitiveSchemas.ts';
 import { described, SCRIPT_VERBS } from './stepSchemas.ts';
-import { type ActionVerb, PASSIVE_VERBS } from './types.ts';
+import { hasVerbTrait } from './verbTraits.ts';
 
-const ACTION_VERBS = SCRIPT_VERBS.filter(
-  (verb): verb is ActionVerb => !PASSIVE_VERBS.some((passive) => passive === verb),
-);
+const ACTION_VERBS = SCRIPT_VERBS.filter((verb) => !hasVerbTrait(verb, 'passive'));
 
 const allow = v.pipe(
   v.array(

@@ -1,5 +1,6 @@
 import { describeJsonValue, ParseError } from './parseError.ts';
-import type { Step, WorkloadCall } from './types.ts';
+import type { Step, StepArgs, WorkloadCall } from './types.ts';
+import { hasVerbTrait, type VerbWith } from './verbTraits.ts';
 
 /**
  * Checks constraints between a step's fields that the schema cannot express. `pointer` locates the
@@ -13,6 +14,10 @@ export function validateStepConsistency(step: Step, pointer: string): void {
 type Problem = readonly [at: string, reason: string];
 
 function findProblem(step: Step): Problem | null {
+  if (hasVerbTrait(step.verb, 'link')) {
+    const { from, to } = step.arg as StepArgs[VerbWith<'link'>];
+    return from === to ? ['/to', 'expected a link between two different processes'] : null;
+  }
   switch (step.verb) {
     case 'call':
       return findCallProblem(step.arg, '');
@@ -22,11 +27,6 @@ function findProblem(step: Step): Problem | null {
       return findDuplicate(step.arg.flat());
     case 'reconfigure':
       return findDuplicate(step.arg.peers);
-    case 'cut':
-    case 'mend':
-      return step.arg.from === step.arg.to
-        ? ['/to', 'expected a link between two different processes']
-        : null;
     case 'ask': {
       const { answer, options, reasons } = step.arg;
       if (reasons && reasons.length !== options.length)

@@ -4,6 +4,7 @@ import { encodeOperation } from '#protocols/shared/kv/index';
 import { formatOperation, formatServers, pluralize } from '#protocols/shared/ruleText';
 import { translateVocabulary } from '#protocols/shared/translateVocabulary';
 import { formatAddress } from '#simulator/address';
+import { isFaultOrRepair } from '#simulator/eventTraits';
 import type { Action } from '../../history/externalEvents.ts';
 import { type Fault, toFault } from '../../narration/facts/faults.ts';
 import { describeFault, nameMessage } from '../../narration/sentences/faultWords.ts';
@@ -42,8 +43,9 @@ const conjugate = (subject: string, verb: string, object = ''): Clause =>
 /** Returns the clause for one action of a run, without its moment. */
 export function describeAction(action: Action, run: PlayedRun): Clause {
   const { event, message, eventIndex } = action;
-  if (event.type === 'deliver' && message)
-    return conjugate(inWordsOf(run, nameMessage(message)), 'arrive');
+  if (event.type === 'deliver')
+    return conjugate(message ? inWordsOf(run, nameMessage(message)) : 'a message', 'arrive');
+  if (event.type === 'wait') return conjugate('time', 'advance');
   if (event.type === 'fire')
     return conjugate(`${formatAddress(event.node)}’s timer`, 'fire', 'early');
   if (event.type === 'rules') return ['the bugs change', 'the bugs do not change'];
@@ -54,7 +56,7 @@ export function describeAction(action: Action, run: PlayedRun): Clause {
       ?.headline.replace(/^From now on,? |\.$/g, '');
     return [`${setting} change (${change})`, `there is no such change of ${setting}`];
   }
-  if (event.type !== 'call') {
+  if (isFaultOrRepair(event)) {
     const groups = event.type === 'partition' ? event.groups : [];
     const sides = groups.map((side) => side.map(formatAddress).join(', ')).join(' | ');
     return extendClause(toFaultClause(toFault(action), run), sides && ` (${sides})`);

@@ -1,11 +1,12 @@
 /* Finds the actions that one run of a comparison has and the other lacks. */
 
 import { group } from 'd3-array';
+import { hasTrait } from '#simulator/eventTraits';
 import type { Action } from '../../history/externalEvents.ts';
 import type { TracedMessage } from '../../history/runTrace.ts';
 import { getMessageKey, toAction } from '../../history/whatIf.ts';
 import { getOtherSide, mapPair, type Pair } from './pair.ts';
-import { isScheduled, type PlayedRun } from './playRun.ts';
+import type { PlayedRun } from './playRun.ts';
 
 /** Returns a key that is the same for an action in any run, whenever it is taken. */
 function getActionKey({ event, message }: Action): string {
@@ -28,13 +29,13 @@ export function findDifferentActions(
   const identities = mapPair(runs, (run, _, side) => {
     const identify = createIdentifier(run, isReplay);
     const listed = run.actions.filter(({ event, eventIndex }) =>
-      isScheduled(event)
+      hasTrait(event, 'scheduled')
         ? !isReplay && run.end.records.isDeparture(eventIndex)
         : event.type !== 'rules',
     );
     // An action before a delivery is not the same action as one after it, even at the same instant.
     const rival = forks?.[getOtherSide(side)];
-    const uniqueAt = rival && isScheduled(rival.event) ? rival.eventIndex : null;
+    const uniqueAt = rival && hasTrait(rival.event, 'scheduled') ? rival.eventIndex : null;
     return new Map(listed.map((one) => [one, one.eventIndex === uniqueAt ? null : identify(one)]));
   });
   return mapPair(identities, (own, other, side) => {
@@ -55,7 +56,7 @@ function createIdentifier({ end }: PlayedRun, ignoresMoment: boolean): (action: 
   let resends: Map<string, TracedMessage[]> | undefined;
   return (action) => {
     const { event, message } = action;
-    if (ignoresMoment || isScheduled(event)) return getActionKey(action);
+    if (ignoresMoment || hasTrait(event, 'scheduled')) return getActionKey(action);
     if (!message) return `${getActionKey(action)} ${event.at}`;
     resends ??= group(end.trace.messages, getMessageKey);
     return `${getActionKey(action)} ${resends.get(getMessageKey(message))?.indexOf(message)}`;

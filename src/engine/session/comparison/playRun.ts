@@ -7,6 +7,7 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { getNodeKvState, isProposing } from '#protocols/registry/serverQueries';
 import type { KvDatabase } from '#protocols/shared/kv/index';
 import type { Value } from '#protocols/shared/value';
+import { hasTrait } from '#simulator/eventTraits';
 import { type Action, isAction } from '../../history/externalEvents.ts';
 import { hasBusyClient, hasMessageInFlight, isRunning } from '../../history/visibleChanges.ts';
 import { toAction } from '../../history/whatIf.ts';
@@ -87,7 +88,7 @@ function* listActions(end: SessionState): Generator<number, readonly Action[], v
   for (let eventIndex = 1; eventIndex <= length; eventIndex++) {
     const event = records.eventAt(eventIndex) as ClusterEvent;
     if (event.type === 'wait') continue;
-    if (isScheduled(event)) {
+    if (hasTrait(event, 'scheduled')) {
       // Only the user or a script can make such an event happen out of turn.
       if (!departures.has(eventIndex) && !(hasScript && eventIndex < firstDeparture)) continue;
       yield length;
@@ -100,10 +101,6 @@ function* listActions(end: SessionState): Generator<number, readonly Action[], v
   }
   return actions;
 }
-
-/** Whether an event is of a kind that also happens by itself: a delivery, or the firing of a timer. */
-export const isScheduled = ({ type }: ClusterEvent): boolean =>
-  type === 'deliver' || type === 'fire';
 
 /** Whether a run has a script, and the user has changed nothing. */
 export const followsScript = ({ end: { scenario, lesson } }: PlayedRun): boolean =>

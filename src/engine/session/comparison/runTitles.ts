@@ -4,9 +4,10 @@ import { group } from 'd3-array';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { capitalize } from '#protocols/shared/protocolLabels';
 import { formatServers, formatThousands } from '#protocols/shared/ruleText';
+import { hasTrait, isFaultOrRepair } from '#simulator/eventTraits';
 import { microsToMs } from '#simulator/time';
 import type { Action } from '../../history/externalEvents.ts';
-import { isFaultOrRepair, type TracedMessage } from '../../history/runTrace.ts';
+import type { TracedMessage } from '../../history/runTrace.ts';
 import { groupFaults } from '../../narration/facts/faults.ts';
 import { formatQuotedBugTitles } from '../../narration/sentences/bugLabels.ts';
 import { getMessageNoun } from '../../narration/sentences/faultWords.ts';
@@ -24,7 +25,7 @@ import {
 } from './actionClauses.ts';
 import { isAlsoDelivered } from './differentActions.ts';
 import { getOtherSide, mapPair, type Pair } from './pair.ts';
-import { followsScript, isScheduled, type PlayedRun } from './playRun.ts';
+import { followsScript, type PlayedRun } from './playRun.ts';
 
 export interface DifferingRun extends PlayedRun {
   /** The actions that the other run lacks, or takes at another moment. */
@@ -122,7 +123,7 @@ function createMomentDescriber(own: DifferingRun, other: DifferingRun): (action:
     const like = (others.get(gist) ?? []).filter(
       (one) => !unshared.has(one) || describeAction(one, other)[0] === text,
     );
-    if (isScheduled(event)) return isAlsoDelivered(action, other) ? ' first' : '';
+    if (hasTrait(event, 'scheduled')) return isAlsoDelivered(action, other) ? ' first' : '';
     if (like.length === 0) return '';
     const [twin, secondTwin] = like.filter((one) => unshared.has(one));
     if (!twin && owns.get(gist)?.[0] !== action) return ' again';
@@ -142,7 +143,7 @@ function createMomentDescriber(own: DifferingRun, other: DifferingRun): (action:
  */
 function describeOrder(runs: Pair<PlayedRun>, faults: Pair<Action>): string | null {
   const [{ event, eventIndex }, twin] = faults;
-  if (!isFaultOrRepair(event) || !('node' in event)) return null;
+  if (!hasTrait(event, 'server')) return null;
   const [own, other] = mapPair(faults, (fault, _, side) =>
     runs[side].end.trace.messages.filter(
       ({ from, sentEventIndex, message }) =>

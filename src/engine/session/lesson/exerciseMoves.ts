@@ -6,6 +6,7 @@ import {
   getServerDataAt,
   getSlotState,
 } from '#protocols/registry/serverQueries';
+import { hasTrait } from '#simulator/eventTraits';
 import { findEnvelope } from '#simulator/world';
 import type { Branch, BranchStep } from '../../history/branch.ts';
 import { getStep, isCrashed } from '../../history/visibleChanges.ts';
@@ -22,12 +23,13 @@ export function isExerciseMove(branch: Branch, eventIndex: number): boolean {
   if (!step || !hasEffect(step)) return false;
   if (!reachesNobody(step)) return true;
   let previous = getStep(branch, eventIndex - 1);
-  while (previous && !hasEffect(previous) && isScheduled(previous.event))
+  while (previous && !hasEffect(previous) && isAutomatic(previous.event))
     previous = getStep(branch, previous.eventIndex - 1);
   return !previous || !reachesNobody(previous);
 }
 
-const isScheduled = ({ type }: ClusterEvent): boolean => ['deliver', 'fire', 'wait'].includes(type);
+const isAutomatic = (event: ClusterEvent): boolean =>
+  hasTrait(event, 'scheduled') || event.type === 'wait';
 
 const hasEffect = ({ event, outcome, before, after }: BranchStep): boolean =>
   !isLeftover(event, before, after) && isVisibleEvent(event, outcome);
@@ -36,8 +38,7 @@ function reachesNobody({ event, outcome, after }: BranchStep): boolean {
   if (event.type !== 'fire') return false;
   return outcome.posted.every(
     ({ wire, fate }) =>
-      fate === 'cut' ||
-      fate === 'deaf' ||
+      (fate !== 'underWay' && fate !== 'lost') ||
       isHeartbeat(wire.message) ||
       isCrashed(after.world, wire.to),
   );

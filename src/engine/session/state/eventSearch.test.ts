@@ -86,6 +86,10 @@ describe('finding events', () => {
   ])('%s', (_how, text, depths) => {
     expect(found(branch, text)).toEqual(depths);
   });
+
+  test('by a kind whose name has a capital letter', () => {
+    expect(found(playToEnd([{ slow: ['S2'] }, { speedUp: ['S2'] }]), 'kind:speedUp')).toEqual([2]);
+  });
 });
 
 describe('the filters of a query', () => {

@@ -9,6 +9,7 @@ import { type Ballot, formatBallot } from '#protocols/shared/ballot';
 import { translateVocabulary } from '#protocols/shared/translateVocabulary';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { type Address, parseAddress } from '#simulator/address';
+import type { EventTypeWith } from '#simulator/eventTraits';
 import type { BranchRecords } from '../../history/branchRecords.ts';
 import type { NotableEvent, RunTrace, TracedMessage } from '../../history/runTrace.ts';
 import type { TracedWait } from '../../history/waitTrace.ts';
@@ -189,7 +190,7 @@ function toSubject(traced: TracedMessage, eventKinds: readonly string[]): Subjec
 
 function listEventKinds({ event, trace, eventIndex }: SearchableEvent): readonly string[] {
   if (event.type === 'call') return [event.type, event.request.type.toLowerCase()];
-  if (event.type !== 'fire') return [event.type];
+  if (event.type !== 'fire') return [event.type.toLowerCase()];
   const [timer = ''] = event.timer.toLowerCase().split(' ');
   return [event.type, timer, ...(isTimeoutAt(trace.waits, eventIndex) ? ['timeout'] : [])];
 }
@@ -229,21 +230,28 @@ function listNamedPeers(event: ClusterEvent): readonly Address[] {
  * Maps a kind of event to the words with which the timeline labels it. Search matches these words
  * too, because the event's description may use different ones.
  */
-const PICTURE_WORDS: ReadonlyMap<string, string> = new Map([
-  ['crash', 'crashed'],
-  ['restart', 'restarted'],
-  ['pause', 'suspended'],
-  ['resume', 'resumed'],
-  ['partition', 'partition, split, cut off'],
-  ['heal', 'healed'],
-  ['mend', 'healed'],
-  ['drop', 'dropped'],
-  ['timeout', 'timeout, timed out'],
-  ['elect', 'election'],
-  ['stepdown', 'preempted'],
-  ['missedheartbeat', 'no heartbeat'],
-  ['retry', 'tries again'],
-]);
+const PICTURE_WORDS: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    crash: 'crashed',
+    restart: 'restarted',
+    pause: 'suspended',
+    resume: 'resumed',
+    partition: 'partition, split, cut off',
+    heal: 'healed',
+    mend: 'healed',
+    cut: '',
+    deaf: '',
+    hear: '',
+    slow: '',
+    speedup: '',
+    drop: 'dropped',
+    timeout: 'timeout, timed out',
+    elect: 'election',
+    stepdown: 'preempted',
+    missedheartbeat: 'no heartbeat',
+    retry: 'tries again',
+  } satisfies Record<Lowercase<EventTypeWith<'server' | 'network'>> | (string & {}), string>),
+);
 
 /**
  * Returns the text in which a query's words are searched for. It has the event's description, and
@@ -257,7 +265,7 @@ function getSearchedText(
   if (!summary) return '';
   const { headline, details, chosen } = narrateSummary(summary, vocabulary);
   const labels = subjects.flatMap(({ kinds, message }) => {
-    if (!message) return kinds.flatMap((kind) => PICTURE_WORDS.get(kind) ?? []);
+    if (!message) return kinds.flatMap((kind) => PICTURE_WORDS.get(kind) || []);
     const isSent = message.sentEventIndex === eventIndex;
     return isSent ? translateVocabulary(getMessageCategory(message.message), vocabulary) : [];
   });

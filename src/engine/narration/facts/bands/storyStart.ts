@@ -8,6 +8,7 @@
  */
 
 import { getProtocol } from '#protocols/registry/protocols';
+import { isBlocked } from '#simulator/impairments';
 import { listLagsBetween } from '../../../history/lagTrace.ts';
 import {
   getMessageFateAt,
@@ -146,12 +147,12 @@ function showsFirstElection(trace: RunTrace, { eventIndex }: TracedRequest): boo
 
 /**
  * Returns the event at which an ongoing link fault began, or Infinity if there is none. A link
- * fault is a single cut link, or a server that receives no requests (`deaf`). The servers' lanes in
- * the timeline do not show such a fault, so the timeline has to keep that event on screen.
+ * fault is a single cut link, or a blocked server. The lanes do not show such a fault, so the
+ * timeline has to keep that event on screen.
  */
 function findLastingLinkFault({ trace, eventIndex, snapshot }: Position): number {
   const { cuts, nodes } = snapshot.world;
   const cutCount = getCutOffByPartition(snapshot).length === 0 ? cuts.length : 0;
-  const faultCount = cutCount + nodes.filter(({ deaf }) => deaf).length;
+  const faultCount = cutCount + nodes.filter(isBlocked).length;
   return sliceBetween(trace.networkChanges, (at) => at, 0, eventIndex, faultCount)[0] ?? Infinity;
 }

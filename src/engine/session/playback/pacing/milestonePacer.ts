@@ -1,3 +1,4 @@
+import { hasTrait } from '#simulator/eventTraits';
 import type { Micros } from '#simulator/time';
 import type { Branch, BranchStep } from '../../../history/branch.ts';
 import { getStep } from '../../../history/visibleChanges.ts';
@@ -142,11 +143,9 @@ const isToldByComingCaption = ({ run, hasLeftLesson, eventIndex }: Branch): bool
 const isAnswer = ({ outcome }: BranchStep): boolean =>
   outcome.explanations.some(({ rule }) => rule === 'clerk.return');
 
-const FAULTS: readonly string[] = ['crash', 'pause', 'partition', 'cut'];
-
 /**
  * Whether the step is a crash, pause, partition or cut that an experiment's script makes. Such a
  * fault has no caption of its own, and would make the previous caption untrue.
  */
 const isScriptedFault = ({ experiment, event }: BranchStep): boolean =>
-  experiment !== null && FAULTS.includes(event.type);
+  experiment !== null && hasTrait(event, 'outage');

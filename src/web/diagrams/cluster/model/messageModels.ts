@@ -67,6 +67,6 @@ export function getDroppedMessages(
     ...(ended?.endEventIndex === eventIndex && ended.fate !== 'received' ? [ended] : []),
     ...messages
       .slice(countSent(messages, eventIndex - 1), countSent(messages, eventIndex))
-      .filter(({ fate }) => fate === 'lost' || fate === 'cut' || fate === 'deaf'),
+      .filter(({ endEventIndex }) => endEventIndex === eventIndex),
   ].map((message) => ({ ...message, state: 'dropped' }));
 }

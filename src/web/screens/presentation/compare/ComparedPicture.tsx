@@ -1,8 +1,8 @@
 import { type CSSProperties, type ReactElement, useEffect, useMemo } from 'react';
 import type { Action } from '#engine/history/externalEvents';
-import { isFaultOrRepair } from '#engine/history/runTrace';
 import type { TimelinePicture } from '#engine/narration/facts/focus/pictures';
 import type { Comparison } from '#engine/session/comparison/compareRuns';
+import { isFaultOrRepair } from '#simulator/eventTraits';
 import { BREAKPOINTS } from '../../../design-system/breakpoints.ts';
 import { useMediaQuery } from '../../../design-system/useMediaQuery.ts';
 import { LogGrid } from '../../../diagrams/log/view/LogGrid.tsx';

@@ -11,6 +11,7 @@ import { describeMessage, withMessageAsRead } from '#protocols/registry/presente
 import { formatShortValue } from '#protocols/shared/ruleText';
 import { getLogEntryLabel } from '#protocols/shared/valueLabels';
 import { type Address, formatAddress } from '#simulator/address';
+import { isNetworkDamaged } from '#simulator/impairments';
 import { isLinkCut } from '#simulator/links';
 import { getNode, isHeld } from '#simulator/world';
 
@@ -187,8 +188,7 @@ function getServerRows({ world }: Snapshot): ActionRow[] {
     detail: '',
     actions: [{ verb: 'heal', label: 'Heal', event: { type: 'heal' } }],
   };
-  const isDamaged = world.cuts.length > 0 || world.nodes.some(({ deaf }) => deaf);
-  return [...servers, ...when(isDamaged, network)];
+  return [...servers, ...when(isNetworkDamaged(world), network)];
 }
 
 const PROGRESS_VERBS: readonly ActionVerb[] = ['deliver', 'fire', 'restart', 'resume'];
