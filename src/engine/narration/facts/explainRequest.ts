@@ -2,6 +2,7 @@ import { least } from 'd3-array';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { isMessageAboutSlot } from '#protocols/registry/messages';
 import { getProtocol } from '#protocols/registry/protocols';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import { encodeOperation } from '#protocols/shared/kv/index';
 import type { Value } from '#protocols/shared/value';
 import type { NotableEvent, TracedMessage } from '../../history/runTrace.ts';
@@ -224,7 +225,7 @@ const selectAnnouncements = (
 function isBackbone(one: RecentMessage, round: Messages): boolean {
   const { category } = one.view;
   if (one.fate !== 'received') return true;
-  if (category !== 'prepare' && category !== 'accept') return category !== 'accepted';
+  if (!hasCategoryTrait(category, 'phaseRequest')) return category !== 'accepted';
   return round.some(({ sentEventIndex }) => sentEventIndex === one.endEventIndex);
 }
 
@@ -276,7 +277,7 @@ function findHole(
     servers.every(({ lastDecided, holes }) => earlier >= (holes?.[0] ?? lastDecided + 1));
   const filling = messages.filter(
     ({ id, from, sentAt, view: { category, slots } }) =>
-      (category === 'prepare' || category === 'accept') &&
+      hasCategoryTrait(category, 'phaseRequest') &&
       slots !== null &&
       slots[0] < slot &&
       sentAt > choice.at &&

@@ -1,4 +1,5 @@
 import { getMessageCategory } from '#protocols/registry/messages';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import { renderPhrase } from '#protocols/shared/phrase';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import type { BranchRecords } from '../../history/branchRecords.ts';
@@ -66,7 +67,7 @@ export function explainMessage(
   if (fate === 'underWay') return narrateAt(records, sentEventIndex, vocabulary);
   const endsAtOwnEvent = endEventIndex !== null && endEventIndex !== sentEventIndex;
   if (!endsAtOwnEvent) return `Lost as it was sent: ${title}.`;
-  const isRequest = ['prepare', 'accept'].includes(getMessageCategory(message.message));
+  const isRequest = hasCategoryTrait(getMessageCategory(message.message), 'phaseRequest');
   if (isRequest) return explainEvent(records, endEventIndex, vocabulary);
   return narrateAt(records, endEventIndex, vocabulary);
 }

@@ -7,6 +7,7 @@
 import type { ClusterMessage } from '#protocols/api/world';
 import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
 import { isSameBallot } from '#protocols/shared/ballot';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import type { Envelope } from '#simulator/world';
 import type { BranchStep } from '../../history/branch.ts';
 import { getMessageSlot } from '../../snapshot/messageTitles.ts';
@@ -74,7 +75,7 @@ export function createCopyFinder(): (
 function listArrival({ outcome: { ended }, eventIndex }: BranchStep): readonly Arrival[] {
   if (ended?.how !== 'received') return [];
   const category = getMessageCategory(ended.wire.message);
-  const isCounted = category === 'promise' || category === 'accepted';
+  const isCounted = hasCategoryTrait(category, 'agreement');
   return isCounted ? [{ reply: ended.wire, eventIndex }] : [];
 }
 

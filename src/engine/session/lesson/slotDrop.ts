@@ -11,6 +11,7 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot, isSameBallot } from '#protocols/shared/ballot';
 import { type PhraseOrString, phrase } from '#protocols/shared/phrase';
 import { nameNewValue } from '#protocols/shared/ruleText';
+import type { MessageCategory } from '#protocols/shared/viewModels';
 import { formatAddress } from '#simulator/address';
 import type { Branch } from '../../history/branch.ts';
 import type { Action } from '../../history/externalEvents.ts';
@@ -31,7 +32,13 @@ export interface SlotDrop {
   readonly slot: number;
 }
 
-const ROUND_MESSAGES: readonly string[] = ['prepare', 'promise', 'accept', 'accepted', 'decided'];
+const ROUND_MESSAGES: readonly MessageCategory[] = [
+  'prepare',
+  'promise',
+  'accept',
+  'accepted',
+  'decided',
+];
 
 /**
  * Returns the dropped message and its slot if the viewer's only action on a slide was to drop one

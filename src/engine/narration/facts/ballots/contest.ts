@@ -7,6 +7,7 @@ import { getMessageBallot, getMessageCategory } from '#protocols/registry/messag
 import { describeMessage, isRoutineMessage } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';
 import { type Ballot, compareBallots, formatBallot, isSameBallot } from '#protocols/shared/ballot';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import { NO_OP, type Value } from '#protocols/shared/value';
 import type { Vote } from '#protocols/shared/vote';
 import type { Address } from '#simulator/address';
@@ -113,7 +114,7 @@ const MAX_RECENT_SLOTS = 6;
  */
 const indexRequests = createAppendOnlyIndex(({ message }: TracedMessage) => {
   const { category, slots, coversAllSlots } = describeMessage(message);
-  if (category !== 'prepare' && category !== 'accept') return null;
+  if (!hasCategoryTrait(category, 'phaseRequest')) return null;
   return coversAllSlots ? 'all' : (slots?.[0] ?? null);
 });
 
@@ -533,8 +534,7 @@ export function findReply(source: RunSource, request: TracedMessage): TracedMess
   if (!hasArrived(source, request)) return undefined;
   return listMessagesSentAt(source.trace, request.endEventIndex as number).find(
     ({ to, message }) =>
-      to === request.from &&
-      ['promise', 'accepted', 'reject'].includes(getMessageCategory(message)),
+      to === request.from && hasCategoryTrait(getMessageCategory(message), 'phaseReply'),
   );
 }
 

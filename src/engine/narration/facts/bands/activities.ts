@@ -10,6 +10,7 @@ import { getAcceptorsAt } from '#protocols/registry/members';
 import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
 import { isRoutineMessage } from '#protocols/registry/presenters';
 import { type Ballot, formatBallot, isSameBallot } from '#protocols/shared/ballot';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import { majoritySize } from '#protocols/shared/quorum';
 import { type Attempt, getAttemptAt } from '../../../history/attemptTrace.ts';
 import { type Lag, type LearnedSlot, listLagsBetween } from '../../../history/lagTrace.ts';
@@ -100,7 +101,6 @@ const MIN_REPEATING_ROUNDS = 3;
  * or election resumes.
  */
 const MAX_EVENTS_TO_RESEND = 400;
-const PHASE_MESSAGES: readonly string[] = ['prepare', 'promise', 'accept', 'accepted', 'reject'];
 
 /**
  * Whether period `a` begins during period `b`. Beginning at the very event that ends `b` does not
@@ -121,7 +121,7 @@ export const hasSucceeded = ({ succeededAt }: Attempt): boolean => Number.isFini
 export const isMessageOf = ({ slot, ballot }: Attempt, message: ClusterMessage): boolean =>
   isSameBallot(getMessageBallot(message), ballot) &&
   getMessageSlot(message) === slot &&
-  PHASE_MESSAGES.includes(getMessageCategory(message));
+  hasCategoryTrait(getMessageCategory(message), 'phase');
 
 /**
  * Returns the event at which the oldest of the latest `MAX_ATTEMPTS` rounds and elections began, or
@@ -368,7 +368,7 @@ function getRunningRounds({ trace, snapshot }: Position): ReadonlySet<string> {
   const isRunning = ({ id, message }: (typeof wires)[number]): boolean =>
     delivery !== 'manual' &&
     (trace.messages[id - 1]?.dueAt ?? 0) >= now &&
-    PHASE_MESSAGES.includes(getMessageCategory(message)) &&
+    hasCategoryTrait(getMessageCategory(message), 'phase') &&
     !isRoutineMessage(message);
   const keys =
     RUNNING_ROUNDS.get(snapshot) ??

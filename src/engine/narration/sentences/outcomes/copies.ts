@@ -2,6 +2,7 @@
 
 import { isClerk } from '#protocols/api/clerkCalls';
 import { getMessageCategory } from '#protocols/registry/messages';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import { encodeOperation } from '#protocols/shared/kv/index';
 import { type Phrase, phrase, toPhrase } from '#protocols/shared/phrase';
 import { nameValue } from '#protocols/shared/ruleText';
@@ -19,7 +20,7 @@ import type { Sentence } from './names.ts';
 const COUNTS_COPIES = 'count-replies';
 
 const isPromiseOrVote = ({ message }: TracedMessage): boolean =>
-  ['promise', 'accepted'].includes(getMessageCategory(message));
+  hasCategoryTrait(getMessageCategory(message), 'agreement');
 
 /**
  * If the user's last action duplicated a message, returns the closing-caption sentence that says

@@ -9,6 +9,7 @@ const PADDINGS: Readonly<Partial<Record<Part['kind'], number>>> = { value: 0.7, 
 
 /** Regular text is narrower than the semibold text whose width is estimated. */
 const REGULAR = 0.95;
+const REGULAR_KINDS: readonly Part['kind'][] = ['term', 'slot', 'flag'];
 
 /** The kinds of part in the order in which they take their short texts. */
 const SHORTENED: readonly Part['kind'][] = ['term', 'flag', 'slot', 'strong', 'note'];
@@ -19,8 +20,7 @@ const USUAL_VALUE_WIDTH = 9;
 const ELLIPSIS: Part = { text: '…', kind: 'term' };
 
 const getPartWidth = ({ text, kind }: Part): number =>
-  getTextWidth(text) * (['term', 'slot', 'flag'].includes(kind) ? REGULAR : 1) +
-  (PADDINGS[kind] ?? 0);
+  getTextWidth(text) * (REGULAR_KINDS.includes(kind) ? REGULAR : 1) + (PADDINGS[kind] ?? 0);
 
 export const getLineWidth = (line: Line): number =>
   sum(line, getPartWidth) + PART_GAP * (line.length - 1) + 2 * LINE_PADDING;

@@ -38,7 +38,10 @@ export function explainCell(
       return `${server} has skipped ${value} in ${slot}, because it had ${labels.applied} that request before.`;
     case 'forgotten':
       return `${server} has ${labels.forgotten} ${slot} to free its memory, and no longer has this entry.`;
-    default:
+    case 'excluded':
+    case 'queued':
+    case 'proposed':
+    case 'chosen':
       return undefined;
   }
 }
