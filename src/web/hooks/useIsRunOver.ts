@@ -1,7 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { advanceSearch, type StopSearch, searchNextStop } from '#engine/narration/stops/stops';
-import { isBeTheNetwork } from '#engine/scenario/runKinds';
-import { isByHand } from '#engine/session/state/byHand';
+import { isUserTheNetwork } from '#engine/session/state/byHand';
 import { usePageSession, useSession } from './useSession.ts';
 
 /**
@@ -12,9 +11,8 @@ export function useIsRunOver(): boolean {
   const { record, store } = usePageSession();
   // Only the end of a run can be its last stop. Looking ahead is too slow for every single step.
   const end = useSession((state) => {
-    const { playing, eventIndex, length, captionTopic, lesson, snapshot, scenario } = state;
-    const isNetwork = isBeTheNetwork(scenario) || isByHand(state);
-    const isStep = captionTopic === 'event' && eventIndex > 0 && !isNetwork;
+    const { playing, eventIndex, length, captionTopic, lesson, snapshot } = state;
+    const isStep = captionTopic === 'event' && eventIndex > 0 && !isUserTheNetwork(state);
     const isAtEnd = !playing && eventIndex === length && lesson.stepping === 'events';
     return isAtEnd && !isStep ? snapshot : null;
   });

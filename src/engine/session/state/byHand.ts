@@ -5,12 +5,16 @@
 
 import { getPresenter } from '#protocols/registry/presenters';
 import type { Scenario } from '../../scenario/format/index.ts';
-import { isOwnRun } from '../../scenario/runKinds.ts';
+import { isBeTheNetwork, isOwnRun } from '../../scenario/runKinds.ts';
 import type { SessionState } from './state.ts';
 
 /** Whether the user has taken over the run, so that nothing happens in it without a click. */
 export const isByHand = ({ handBackTo }: Pick<SessionState, 'handBackTo'>): boolean =>
   handBackTo !== null;
+
+/** Whether the user is the network and delivers each message, with or without a leader. */
+export const isUserTheNetwork = (state: Pick<SessionState, 'scenario' | 'handBackTo'>): boolean =>
+  isBeTheNetwork(state.scenario) || isByHand(state);
 
 /**
  * Whether the user can take over a run of this scenario. The protocol must describe its leader's

@@ -5,13 +5,13 @@
 
 import type { PictureName } from '../../narration/facts/focus/pictures.ts';
 import type { Scenario } from '../../scenario/format/index.ts';
-import { isBeTheNetwork, isUnscripted } from '../../scenario/runKinds.ts';
+import { isSetUpByUser } from '../../scenario/runKinds.ts';
 import { getAskedPicture, getOpeningPicture } from './lookBack.ts';
 import type { SessionState } from './state.ts';
 
 /** Whether a run opens in the user's own view, because it has no view of its own. */
 export const opensInOwnPicture = (scenario: Scenario): boolean =>
-  isUnscripted(scenario) && !isBeTheNetwork(scenario) && !scenario.playback?.picture;
+  isSetUpByUser(scenario) && !scenario.playback?.picture;
 
 /**
  * Returns the view that the user had chosen before becoming the network of a Multi-Paxos run, or

@@ -10,7 +10,7 @@ import {
   getDraftQuestions,
   getDraftSlides,
 } from '#engine/history/lessonDraft';
-import { hasLibraryControls } from '#engine/scenario/runKinds';
+import { getRequestForm } from '#engine/scenario/runKinds';
 import {
   createEmptyQuestion,
   createEmptySlide,
@@ -79,7 +79,7 @@ export const ACTIONS = {
     const { requestOptions: options, snapshot } = state();
     const clerk = getSender(options, snapshot);
     // The library's Start takes the place of a request.
-    if (hasLibraryControls(state().scenario))
+    if (getRequestForm(state().scenario) === 'library')
       submitCall(session, 'Start', { seq: n % 3 === 2 ? `${n % 4}` : null, value: `v${n}` });
     if (clerk === undefined) return;
     const request = { clerk, op: 'put', key: 'a', value: `v${n}`, autoplay: true } as const;
@@ -156,14 +156,15 @@ export const ACTIONS = {
 /** The user's calls of Done on the Paxos library. One press of *Undo* takes back each call. */
 export const LIBRARY_ACTIONS = {
   done({ session, state }, n) {
-    if (hasLibraryControls(state().scenario))
+    if (getRequestForm(state().scenario) === 'library')
       submitCall(session, 'Done', { ...NOTHING_TYPED, seq: n % 2 === 0 ? null : `${n % 3}` });
   },
 } satisfies Record<string, Use>;
 
 export const LIBRARY_MOVES = {
   status({ session, state }) {
-    if (hasLibraryControls(state().scenario)) submitCall(session, 'Status', NOTHING_TYPED);
+    if (getRequestForm(state().scenario) === 'library')
+      submitCall(session, 'Status', NOTHING_TYPED);
   },
   pickCaller: (tab, n) => pickCaller(tab.session, server(tab, n)),
 } satisfies Record<string, Use>;

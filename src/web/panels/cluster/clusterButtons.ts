@@ -1,7 +1,6 @@
 import type { ButtonHTMLAttributes } from 'react';
-import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import type { Session } from '#engine/session/session';
-import { isByHand } from '#engine/session/state/byHand';
+import { isUserTheNetwork } from '#engine/session/state/byHand';
 import type { SessionState } from '#engine/session/state/state';
 import type { ClusterTarget } from '../../diagrams/cluster/types.ts';
 import type { ClickAction } from '../../services/clicks/clickActions.ts';
@@ -41,8 +40,8 @@ export function findAction(
   state: Pick<SessionState, 'snapshot' | 'scenario' | 'handBackTo'>,
   target: ClusterTarget,
 ): ClickAction | null {
-  const { snapshot, scenario } = state;
-  const clicks = isBeTheNetwork(scenario) || isByHand(state) ? NETWORK_CLICKS : SANDBOX_CLICKS;
+  const { snapshot } = state;
+  const clicks = isUserTheNetwork(state) ? NETWORK_CLICKS : SANDBOX_CLICKS;
   return target.kind === 'message'
     ? clicks.atMessage(snapshot, target.id)
     : clicks.atServer(snapshot, target.server);
