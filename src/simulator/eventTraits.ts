@@ -43,8 +43,8 @@ const EVENT_TRAITS = {
 
 /** The kinds of event that have one of the traits `T`. */
 export type EventTypeWith<T extends Traits[number]> = {
-  [K in EventType]: T extends (typeof EVENT_TRAITS)[K][number] ? K : never;
-}[EventType];
+  [K in keyof typeof EVENT_TRAITS]: T extends (typeof EVENT_TRAITS)[K][number] ? K : never;
+}[keyof typeof EVENT_TRAITS];
 
 export const hasTrait = <E extends { readonly type: EventType }, T extends Traits[number]>(
   event: E,

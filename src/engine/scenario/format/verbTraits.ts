@@ -49,8 +49,8 @@ const VERB_TRAITS = {
 } as const satisfies Record<ScriptVerb, readonly Trait[]>;
 
 export type VerbWith<T extends Trait> = {
-  [V in ScriptVerb]: T extends (typeof VERB_TRAITS)[V][number] ? V : never;
-}[ScriptVerb];
+  [V in keyof typeof VERB_TRAITS]: T extends (typeof VERB_TRAITS)[V][number] ? V : never;
+}[keyof typeof VERB_TRAITS];
 
 export const hasVerbTrait = <T extends Trait>(verb: ScriptVerb, trait: T): verb is VerbWith<T> =>
   (VERB_TRAITS[verb] as readonly Trait[]).includes(trait);
