@@ -73,8 +73,8 @@ export function getSlides({ script }: Scenario): readonly Slide[] {
 }
 
 /**
- * What an experiment (a scripted demonstration in the sandbox) is about, derived from its script.
- * Rounds in slots other than `slot` are treated as routine.
+ * What an experiment is about, derived from its script. Rounds in slots other than `slot` are
+ * treated as routine.
  */
 export interface ExperimentTopic {
   /**
@@ -105,10 +105,7 @@ function findStepsBeforeCaption({ script }: Scenario): ReadonlySet<number> {
   return steps;
 }
 
-/**
- * Returns what an experiment (a scripted demonstration in the sandbox) is about, or null if the
- * scenario is not an experiment.
- */
+/** Returns what an experiment is about, or null if the scenario is not an experiment. */
 export function findExperimentTopic(scenario: Scenario): ExperimentTopic | null {
   if (!isExperiment(scenario)) return null;
   const conclusion = getSlides(scenario).at(-1);

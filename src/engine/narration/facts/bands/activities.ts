@@ -1,7 +1,7 @@
 /*
  * Finds the activities in a run, and when each starts and ends. An activity is something that a
- * band (a section of the timeline) can show: a round or an election, a server catching up, a
- * pending request, or a lost proposal.
+ * band can show: a round or an election, a server catching up, a pending request, or a lost
+ * proposal.
  */
 
 import { groups, max, min, sort } from 'd3-array';

@@ -23,9 +23,8 @@ import type { LegPlayer, Way } from './legPlayer.ts';
  */
 export interface MilestonePacer {
   /**
-   * Returns the latest milestone (an event that gets its own caption), or null. It returns
-   * 'routine' while playback skips the captions of a request that has others queued behind it (see
-   * `backlog.ts`).
+   * Returns the latest milestone, or null. It returns 'routine' while playback skips the captions
+   * of a request that has others queued behind it (see `backlog.ts`).
    */
   getLatest(): Milestone | 'routine' | null;
   /**
@@ -35,14 +34,13 @@ export interface MilestonePacer {
    */
   reset(shown: CaptionTopic): void;
   /**
-   * Call this after each event. Returns the milestone (an event that gets its own caption) that the
-   * event completes, 'repeat' if it only repeats an earlier one, or null.
+   * Call this after each event. Returns the milestone that the event completes, 'repeat' if it only
+   * repeats an earlier one, or null.
    */
   noteEvent(): ReturnType<MilestoneFinder>;
   /**
    * Returns the virtual time to advance to in this frame. Returns null if the clock should not
-   * advance, and undefined if there is no further stop (a point at which the caption changes) to
-   * travel to.
+   * advance, and undefined if there is no further stop to travel to.
    */
   travel(now: Micros, elapsedMs: number, speed: number): Micros | null | undefined;
 }
