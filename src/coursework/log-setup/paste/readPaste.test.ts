@@ -103,6 +103,7 @@ test.each([
   ['S1: red 3\nS2: red 3\nS3: blue 2', '“red 3” could be two slots, or one value with its ballot'],
   ['1: -  7\n2: v1 7\n3: A  -', '“v1 7” could be two slots'],
   ['S1  inc x\nS2  inc x', '“inc x” could be one value or several slots'],
+  ['S1 red 3', '“red 3” could be two slots'],
   ['S1,red,3\nS2,red,3', '“red, 3” could be two slots'],
   ['S1 red 2.1 blue\nS2 red', 'could belong to the value before it or to the one after it'],
   ['S1  red  blue  green\nS2  reddish     green\nS3  red', 'The columns do not line up'],

@@ -247,7 +247,8 @@ export function splitSpacedLines(allLines: readonly string[]): Row[] {
     )
   )
     throw refusePhrase(phrase.text);
-  const isAsWideAsHeading = max(words.slice(1), ({ length }) => length) === heading?.length;
+  const isAsWideAsHeading =
+    heading !== null && max(words.slice(1), ({ length }) => length) === heading.length;
   for (const [a, b] of words.flatMap((line) => pairs(line)))
     if (!a.isLabel && b.start - a.end === 1 && !isAsWideAsHeading)
       checkNeighbours(a.text, b.text, ' ');
