@@ -29,10 +29,7 @@ export interface LessonStop {
 }
 
 export interface RequestedStop extends Partial<LessonStop> {
-  /**
-   * Set if the user has changed the lesson's run on this slide (a what-if). The lesson then stays
-   * on this slide, wherever the cursor is.
-   */
+  /** Set during a what-if. The lesson then stays on this slide, wherever the cursor is. */
   readonly isWhatIf?: boolean;
 }
 

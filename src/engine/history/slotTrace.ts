@@ -95,10 +95,7 @@ export interface ClusterStanding {
   readonly servers: readonly ServerStanding[];
   /** The number of slots that at least one server has decided. */
   readonly decidedCount: number;
-  /**
-   * The highest Min of any server. A server's Min is the slot below which it has garbage-collected
-   * its log.
-   */
+  /** The highest Min of any server. */
   readonly min: number;
   /**
    * The servers that hold up garbage collection of the log because they are, or were, down or cut
@@ -121,10 +118,7 @@ export interface ServerStanding {
   readonly holes: readonly [first: number, last: number] | null;
 }
 
-/**
- * One step of a run, with the kinds of notable event (such as `decide` or `lead`) that occurred in
- * it.
- */
+/** One step of a run, with the kinds of notable event that occurred in it. */
 export interface MarkedStep extends EventStep {
   readonly eventIndex: number;
   readonly notables: readonly NotableKind[];
@@ -149,8 +143,7 @@ export function createFirstSlotEvent(initial: Snapshot): SlotEvent {
 }
 
 /**
- * Returns the slot events (proposals, decisions, faults and leader changes) that a step adds to the
- * trace. For most steps the list is empty.
+ * Returns the slot events that a step adds to the trace. For most steps the list is empty.
  * @param previous the summary of the cluster before the step
  */
 export function findSlotEvents(

@@ -20,9 +20,8 @@ export interface Position {
 }
 
 /**
- * The maximum number of slot events (proposals, decisions, faults and so on) that a search through
- * a run's recent past examines. The limit keeps the cost of such a search independent of the run's
- * length.
+ * The maximum number of slot events that a search through a run's recent past examines. The limit
+ * keeps the cost of such a search independent of the run's length.
  */
 export const MAX_SLOT_EVENTS = 200;
 
@@ -57,10 +56,7 @@ export const getStanding = (
 ): ClusterStanding =>
   (trace.slotEvents[countSlotEvents(trace.slotEvents, eventIndex) - 1] as SlotEvent).after;
 
-/**
- * Returns the latest slot events (proposals, decisions, faults and so on) up to the event
- * `eventIndex`, at most `MAX_SLOT_EVENTS` of them.
- */
+/** Returns the latest slot events up to `eventIndex`, at most `MAX_SLOT_EVENTS` of them. */
 export const listRecentSlotEvents = (trace: RunTrace, eventIndex: number): readonly SlotEvent[] =>
   listBetween(trace.slotEvents, 0, eventIndex, MAX_SLOT_EVENTS);
 
@@ -109,30 +105,16 @@ export const listActionsBetween = (
 
 export type FaultOrRepair = StatusEvent | NetworkEvent;
 
-const IS_FAULT_OR_REPAIR: Readonly<Record<SlotEvent['kind'], boolean>> = {
-  crash: true,
-  restart: true,
-  pause: true,
-  resume: true,
-  network: true,
-  proposal: false,
-  decision: false,
-  lead: false,
-  quiet: false,
-};
-
-/**
- * Returns the crashes, restarts, pauses, resumes and network changes between two events, both
- * inclusive.
- */
+/** Returns the crashes, restarts, pauses, resumes and network changes between two events. */
 export const listFaultsBetween = (
   trace: RunTrace,
   first: number,
   last: number,
 ): readonly FaultOrRepair[] =>
-  listActionsBetween(trace, first, last)
-    .flatMap((at) => listBetween(trace.slotEvents, at, at))
-    .filter((event): event is FaultOrRepair => IS_FAULT_OR_REPAIR[event.kind]);
+  // The first slot event of an action is the action itself. An action on a message has none.
+  listActionsBetween(trace, first, last).flatMap(
+    (at) => (listBetween(trace.slotEvents, at, at)[0] as FaultOrRepair | undefined) ?? [],
+  );
 
 /**
  * Whether the user or the script acted on an individual message between two events, for example by

@@ -3,10 +3,7 @@ import { advanceSearch, type StopSearch, searchNextStop } from '#engine/narratio
 import { isUserTheNetwork } from '#engine/session/state/byHand';
 import { usePageSession, useSession } from './useSession.ts';
 
-/**
- * Whether the run has reached the last point at which *Next phase* pauses, so that there is no next
- * phase.
- */
+/** Whether the run has reached its last stop, so that there is no next phase. */
 export function useIsRunOver(): boolean {
   const { record, store } = usePageSession();
   // Only the end of a run can be its last stop. Looking ahead is too slow for every single step.

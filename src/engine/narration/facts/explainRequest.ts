@@ -45,10 +45,7 @@ export interface RequestRoute extends Request {
   readonly slot: number | null;
   /** The slot, ballot and event in which the request's value was first chosen. */
   readonly choice: Choice | null;
-  /**
-   * The value that was chosen in an earlier, undecided slot (a hole), if the request had to wait
-   * for that slot.
-   */
+  /** The value that was chosen in an earlier hole, if the request had to wait for it. */
   readonly filling: Choice | null;
   /** The round that decided `slot`, or the latest round in that slot if none has. */
   readonly round: Round | undefined;

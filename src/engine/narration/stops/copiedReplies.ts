@@ -23,10 +23,7 @@ interface Arrival {
   readonly eventIndex: number;
 }
 
-/**
- * For each kind of captioned event that needs a majority, the category of the replies that count
- * towards that majority.
- */
+/** For each kind of milestone that needs a majority, the category of the replies that count. */
 const COUNTED_REPLIES: Partial<Record<MilestoneKind, string>> = {
   accept: 'promise',
   elected: 'promise',

@@ -54,10 +54,7 @@ export interface AttemptActivity extends Period {
    * is set only if this round has succeeded or still can.
    */
   readonly isAfterRepair?: boolean;
-  /**
-   * Whether this round is part of a duel between proposers. Each round of a duel gets its own
-   * section of the timeline.
-   */
+  /** Whether this round is part of a duel between proposers. Each such round gets its own band. */
   readonly isInDuel?: boolean;
 }
 
@@ -140,7 +137,7 @@ export function findOldestFollowedEvent({ trace, eventIndex }: Position): number
 
 /**
  * Returns the rounds, elections, catch-ups and lost proposals since the event `since`, in the order
- * in which they began. The timeline's sections (bands) are built from them.
+ * in which they began. The timeline's bands are built from them.
  */
 export function listActivities(position: Position, since: number): readonly Activity[] {
   const { trace, eventIndex } = position;

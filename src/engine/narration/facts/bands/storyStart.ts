@@ -43,8 +43,8 @@ const SLOTS_WITH_ELECTION = 3;
 
 /**
  * How many requests it takes, after a server recovers, before the slots that it missed can be
- * garbage-collected. The first request tells the proposer how far that server has applied the log
- * (its Done). The second raises the garbage-collection point (Min).
+ * garbage-collected. The first request tells the proposer that server's Done, and the second raises
+ * Min.
  */
 const REQUESTS_FOR_MIN = 2;
 

@@ -17,10 +17,7 @@ import { isPassedInBacklog, turnsToNextRequest } from './backlog.ts';
 import { ROUND_MS } from './leg.ts';
 import type { LegPlayer, Way } from './legPlayer.ts';
 
-/**
- * Tracks the milestones (events that get their own caption) that automatic playback passes, and
- * paces the playback up to the next one.
- */
+/** Tracks the milestones that automatic playback passes, and paces it up to the next one. */
 export interface MilestonePacer {
   /**
    * Returns the latest milestone, or null. It returns 'routine' while playback skips the captions

@@ -55,8 +55,7 @@ export const getSandboxOnlyVerbs = (allow: readonly ActionVerb[]): readonly Acti
 /**
  * Returns the actions that the exercise allows and that are possible now, grouped into servers,
  * timers and messages. Empty rows and groups are left out.
- * @param showsDone whether each message's row shows the Done value (a server's highest applied
- *   slot) that it carries
+ * @param showsDone whether each message's row shows the Done value that it carries
  */
 export function getActionGroups(
   snapshot: Snapshot,
