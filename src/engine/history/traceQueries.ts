@@ -1,6 +1,6 @@
 /*
- * Queries on a trace (the index of what has happened in a run). They find events by binary search,
- * so they stay fast in a long run. A range of events includes both its first and its last event.
+ * Queries on a trace. They find events by binary search, so they stay fast in a long run. A range
+ * of events includes both its first and its last event.
  */
 
 import { bisector } from 'd3-array';
@@ -11,10 +11,7 @@ import type { LibraryCall } from './libraryCalls.ts';
 import type { RunTrace, TracedMessage } from './runTrace.ts';
 import type { ClusterStanding, NetworkEvent, SlotEvent, StatusEvent } from './slotTrace.ts';
 
-/**
- * A position in a run: the index of the event at the cursor, the state after that event, and the
- * trace (the index of what has happened in the run).
- */
+/** A position in a run: the index of the event at the cursor, the state after it, and the trace. */
 export interface Position {
   readonly trace: RunTrace;
   readonly eventIndex: number;
@@ -23,9 +20,8 @@ export interface Position {
 }
 
 /**
- * The maximum number of slot events (proposals, decisions, faults and so on) that a search through
- * a run's recent past examines. The limit keeps the cost of such a search independent of the run's
- * length.
+ * The maximum number of slot events that a search through a run's recent past examines. The limit
+ * keeps the cost of such a search independent of the run's length.
  */
 export const MAX_SLOT_EVENTS = 200;
 
@@ -60,10 +56,7 @@ export const getStanding = (
 ): ClusterStanding =>
   (trace.slotEvents[countSlotEvents(trace.slotEvents, eventIndex) - 1] as SlotEvent).after;
 
-/**
- * Returns the latest slot events (proposals, decisions, faults and so on) up to the event
- * `eventIndex`, at most `MAX_SLOT_EVENTS` of them.
- */
+/** Returns the latest slot events up to `eventIndex`, at most `MAX_SLOT_EVENTS` of them. */
 export const listRecentSlotEvents = (trace: RunTrace, eventIndex: number): readonly SlotEvent[] =>
   listBetween(trace.slotEvents, 0, eventIndex, MAX_SLOT_EVENTS);
 
@@ -112,20 +105,16 @@ export const listActionsBetween = (
 
 export type FaultOrRepair = StatusEvent | NetworkEvent;
 
-const FAULT_KINDS: readonly string[] = ['crash', 'restart', 'pause', 'resume', 'network'];
-
-/**
- * Returns the crashes, restarts, pauses, resumes and network changes between two events, both
- * inclusive.
- */
+/** Returns the crashes, restarts, pauses, resumes and network changes between two events. */
 export const listFaultsBetween = (
   trace: RunTrace,
   first: number,
   last: number,
 ): readonly FaultOrRepair[] =>
-  listActionsBetween(trace, first, last)
-    .flatMap((at) => listBetween(trace.slotEvents, at, at))
-    .filter((event): event is FaultOrRepair => FAULT_KINDS.includes(event.kind));
+  // The first slot event of an action is the action itself. An action on a message has none.
+  listActionsBetween(trace, first, last).flatMap(
+    (at) => (listBetween(trace.slotEvents, at, at)[0] as FaultOrRepair | undefined) ?? [],
+  );
 
 /**
  * Whether the user or the script acted on an individual message between two events, for example by

@@ -8,6 +8,7 @@
  */
 
 import { getProtocol } from '#protocols/registry/protocols';
+import { isBlocked } from '#simulator/impairments';
 import { listLagsBetween } from '../../../history/lagTrace.ts';
 import {
   getMessageFateAt,
@@ -42,8 +43,8 @@ const SLOTS_WITH_ELECTION = 3;
 
 /**
  * How many requests it takes, after a server recovers, before the slots that it missed can be
- * garbage-collected. The first request tells the proposer how far that server has applied the log
- * (its Done). The second raises the garbage-collection point (Min).
+ * garbage-collected. The first request tells the proposer that server's Done, and the second raises
+ * Min.
  */
 const REQUESTS_FOR_MIN = 2;
 
@@ -146,12 +147,12 @@ function showsFirstElection(trace: RunTrace, { eventIndex }: TracedRequest): boo
 
 /**
  * Returns the event at which an ongoing link fault began, or Infinity if there is none. A link
- * fault is a single cut link, or a server that receives no requests (`deaf`). The servers' lanes in
- * the timeline do not show such a fault, so the timeline has to keep that event on screen.
+ * fault is a single cut link, or a blocked server. The lanes do not show such a fault, so the
+ * timeline has to keep that event on screen.
  */
 function findLastingLinkFault({ trace, eventIndex, snapshot }: Position): number {
   const { cuts, nodes } = snapshot.world;
   const cutCount = getCutOffByPartition(snapshot).length === 0 ? cuts.length : 0;
-  const faultCount = cutCount + nodes.filter(({ deaf }) => deaf).length;
+  const faultCount = cutCount + nodes.filter(isBlocked).length;
   return sliceBetween(trace.networkChanges, (at) => at, 0, eventIndex, faultCount)[0] ?? Infinity;
 }

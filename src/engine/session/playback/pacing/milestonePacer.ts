@@ -1,3 +1,4 @@
+import { hasTrait } from '#simulator/eventTraits';
 import type { Micros } from '#simulator/time';
 import type { Branch, BranchStep } from '../../../history/branch.ts';
 import { getStep } from '../../../history/visibleChanges.ts';
@@ -16,15 +17,11 @@ import { isPassedInBacklog, turnsToNextRequest } from './backlog.ts';
 import { ROUND_MS } from './leg.ts';
 import type { LegPlayer, Way } from './legPlayer.ts';
 
-/**
- * Tracks the milestones (events that get their own caption) that automatic playback passes, and
- * paces the playback up to the next one.
- */
+/** Tracks the milestones that automatic playback passes, and paces it up to the next one. */
 export interface MilestonePacer {
   /**
-   * Returns the latest milestone (an event that gets its own caption), or null. It returns
-   * 'routine' while playback skips the captions of a request that has others queued behind it (see
-   * `backlog.ts`).
+   * Returns the latest milestone, or null. It returns 'routine' while playback skips the captions
+   * of a request that has others queued behind it (see `backlog.ts`).
    */
   getLatest(): Milestone | 'routine' | null;
   /**
@@ -34,14 +31,13 @@ export interface MilestonePacer {
    */
   reset(shown: CaptionTopic): void;
   /**
-   * Call this after each event. Returns the milestone (an event that gets its own caption) that the
-   * event completes, 'repeat' if it only repeats an earlier one, or null.
+   * Call this after each event. Returns the milestone that the event completes, 'repeat' if it only
+   * repeats an earlier one, or null.
    */
   noteEvent(): ReturnType<MilestoneFinder>;
   /**
    * Returns the virtual time to advance to in this frame. Returns null if the clock should not
-   * advance, and undefined if there is no further stop (a point at which the caption changes) to
-   * travel to.
+   * advance, and undefined if there is no further stop to travel to.
    */
   travel(now: Micros, elapsedMs: number, speed: number): Micros | null | undefined;
 }
@@ -142,11 +138,9 @@ const isToldByComingCaption = ({ run, hasLeftLesson, eventIndex }: Branch): bool
 const isAnswer = ({ outcome }: BranchStep): boolean =>
   outcome.explanations.some(({ rule }) => rule === 'clerk.return');
 
-const FAULTS: readonly string[] = ['crash', 'pause', 'partition', 'cut'];
-
 /**
  * Whether the step is a crash, pause, partition or cut that an experiment's script makes. Such a
  * fault has no caption of its own, and would make the previous caption untrue.
  */
 const isScriptedFault = ({ experiment, event }: BranchStep): boolean =>
-  experiment !== null && FAULTS.includes(event.type);
+  experiment !== null && hasTrait(event, 'outage');

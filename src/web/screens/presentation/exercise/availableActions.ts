@@ -11,6 +11,7 @@ import { describeMessage, withMessageAsRead } from '#protocols/registry/presente
 import { formatShortValue } from '#protocols/shared/ruleText';
 import { getLogEntryLabel } from '#protocols/shared/valueLabels';
 import { type Address, formatAddress } from '#simulator/address';
+import { isNetworkDamaged } from '#simulator/impairments';
 import { isLinkCut } from '#simulator/links';
 import { getNode, isHeld } from '#simulator/world';
 
@@ -54,8 +55,7 @@ export const getSandboxOnlyVerbs = (allow: readonly ActionVerb[]): readonly Acti
 /**
  * Returns the actions that the exercise allows and that are possible now, grouped into servers,
  * timers and messages. Empty rows and groups are left out.
- * @param showsDone whether each message's row shows the Done value (a server's highest applied
- *   slot) that it carries
+ * @param showsDone whether each message's row shows the Done value that it carries
  */
 export function getActionGroups(
   snapshot: Snapshot,
@@ -187,8 +187,7 @@ function getServerRows({ world }: Snapshot): ActionRow[] {
     detail: '',
     actions: [{ verb: 'heal', label: 'Heal', event: { type: 'heal' } }],
   };
-  const isDamaged = world.cuts.length > 0 || world.nodes.some(({ deaf }) => deaf);
-  return [...servers, ...when(isDamaged, network)];
+  return [...servers, ...when(isNetworkDamaged(world), network)];
 }
 
 const PROGRESS_VERBS: readonly ActionVerb[] = ['deliver', 'fire', 'restart', 'resume'];
