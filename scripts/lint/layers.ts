@@ -150,7 +150,7 @@ function restrictLayer([folder = '', ...subfolders]: string[]): object[] {
 
 /** The timeline's stages have subfolders, each of which may import only from those before it. */
 const TIMELINE_FOLDERS = {
-  model: ['arrows', 'columns', 'bands'],
+  model: ['selection', 'arrows', 'columns', 'bands'],
   layout: ['geometry', 'labels', 'phases', 'axis', 'bands', 'columns'],
 };
 

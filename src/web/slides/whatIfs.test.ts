@@ -63,7 +63,7 @@ function* findProblems({ slide, dropped, frames, actions, toast }) {
   const causes = end.model ? listCauses(end) : [];
   for (const { drawn, eventIndex, model } of frames) {
     const findDrawn = ({ id }) => drawn.find((one) => one.id === id);
-    const picture = model ? (model.hasOnlyColumns ? 'columns' : 'arrows') : 'cluster';
+    const picture = model?.view ?? 'cluster';
     if (findDrawn(dropped)?.fate !== 'dropped') yield `the drop is not in the ${picture}`;
     for (const cause of causes)
       if (cause.endEventIndex <= eventIndex && !findDrawn(cause))

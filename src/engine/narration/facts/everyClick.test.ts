@@ -114,7 +114,7 @@ function checkClick(click) {
   const hasAdopted = observed.steps.some(({ explanations }) =>
     explanations.some(({ rule }) => adopting.includes(rule)),
   );
-  if (hasAdopted && model.hasOnlyColumns)
+  if (hasAdopted && model.view === 'columns')
     expect(inView.map(({ name }) => name).join('|'), about).toContain('adopts a=x');
   else if (hasAdopted) expect(texts.join('|'), about).toMatch(/(promise [^|]*|own vote )a=x/);
   return lossCount;

@@ -9,7 +9,11 @@ import type {
 } from '../../diagrams/log/types.ts';
 import { type Column, type ColumnMark, LOST_MARK } from '../../diagrams/timeline/types/columns.ts';
 import type { Label, TimelineArrow, TimelineLane } from '../../diagrams/timeline/types/marks.ts';
-import type { TimelineModel, TimelineStory } from '../../diagrams/timeline/types/timelineModel.ts';
+import type {
+  ArrowTimeline,
+  ColumnTimeline,
+  TimelineStory,
+} from '../../diagrams/timeline/types/timelineModel.ts';
 import type { VoteCell, VotesModel } from '../../diagrams/votes/types.ts';
 
 // Hand-written models that show one moment of basic Paxos in every diagram, for the legend in Help.
@@ -134,7 +138,8 @@ const STORY: TimelineStory = {
   spans: SPANS,
 };
 
-export const KEY_TIMELINE: TimelineModel = {
+export const KEY_TIMELINE: ArrowTimeline = {
+  view: 'arrows',
   story: STORY,
   lanes: NAMES.map((name, id) => ({ id, name, state: LANE_STATES[id] })),
   arrows: ARROWS.filter(({ to }) => to !== CRASHED),
@@ -146,15 +151,10 @@ export const KEY_TIMELINE: TimelineModel = {
   currentStep: 3,
 };
 
-const toColumnsTimeline = (unit: string, columns: readonly Column[]): TimelineModel => ({
+const toColumnsTimeline = (unit: string, columns: readonly Column[]): ColumnTimeline => ({
+  view: 'columns',
   lanes: KEY_TIMELINE.lanes,
-  arrows: [],
-  notes: [],
-  spans: [],
-  markers: [],
-  firstStep: 4,
   currentStep: 3,
-  hasOnlyColumns: true,
   columns: { columns, stretches: [], unit, earlierCount: 0, headingRows: 2, key: [] },
 });
 
@@ -182,7 +182,7 @@ const createColumn = (
   marks: NAMES.map((_, lane) => ({ lane, ...(lane === CRASHED ? crashed : running) })),
 });
 
-export function getKeyBallots({ promised, accepted }: Terms): TimelineModel {
+export function getKeyBallots({ promised, accepted }: Terms): ColumnTimeline {
   const promise: Mark = { kind: 'promised', label: [{ text: promised }] };
   const vote: Mark = { kind: 'accepted', label: [{ text: accepted }] };
   return toColumnsTimeline('ballot', [
@@ -197,7 +197,7 @@ export function getKeyBallots({ promised, accepted }: Terms): TimelineModel {
   ]);
 }
 
-export function getKeyInstances({ accepted }: Terms): TimelineModel {
+export function getKeyInstances({ accepted }: Terms): ColumnTimeline {
   const vote: Mark = { kind: 'accepted', label: [{ text: accepted }] };
   const columns = [FORGOTTEN_VALUE, APPLIED_VALUE, VALUE].map((value, slot) => {
     const chip = { ...value, kind: 'value' } as const;

@@ -20,7 +20,7 @@ interface QueuedRequestsProps {
 export function QueuedRequests({ clients, drawing }: QueuedRequestsProps): ReactNode {
   const { layout, fontSize, nameWidth } = drawing;
   // In the views with columns, the clients have no lanes.
-  if (layout.columns) return null;
+  if (layout.view === 'columns') return null;
   const queues = clients
     .filter((client) => getQueueLength(client) > 0)
     .map((client) => ({

@@ -2,26 +2,23 @@ import { isBeTheNetwork } from '#engine/scenario/runKinds';
 import type { CurrentBranchReader } from '#engine/session/state/currentBranchReader';
 import { type Forecast, getForecast } from '#engine/session/views/forecast';
 import { isRoutineMessage } from '#protocols/registry/presenters';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
 import { buildCaptionedColumns } from '../../diagrams/timeline/model/columns/captionedColumns.ts';
 import { buildWaitingColumns } from '../../diagrams/timeline/model/columns/waitingColumns.ts';
 import {
   buildFocusedTimeline,
   type FocusedTimelineOptions,
 } from '../../diagrams/timeline/model/focusedTimeline.ts';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/selection/timelineSource.ts';
+import type { ArrowTimeline, TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
 import type { TimelineOptions } from './timelineOptions.ts';
-import { findPlan } from './timelinePlan.ts';
+import { findColumnsPlan, findPlan } from './timelinePlan.ts';
 
-/**
- * The current model of the timeline (*Messages*, *Ballots* or *Instances*), together with its plan.
- * The plan is the timeline as it will look later, which lets the layout reserve space in advance.
- */
+/** The timeline's model, with the plan of *Messages*, which `attachPlan` adds to it. */
 export interface PlannedTimeline {
   readonly source: TimelineSource;
   readonly options: TimelineOptions;
   readonly model: TimelineModel;
-  readonly plan: TimelineModel | null;
+  readonly plan: ArrowTimeline | null;
 }
 
 export function planTimeline(
@@ -36,19 +33,19 @@ export function planTimeline(
   const forecast = findForecast(present, options, record);
   const source = forecast ? { ...present, futureTrace: forecast.trace } : present;
   const { picture } = options;
-  const model =
-    picture === 'ballots' || picture === 'instances'
-      ? buildCaptionedColumns(source, picture, options.columns)
-      : buildFocusedTimeline(source, options.messages);
+  if (picture === 'ballots' || picture === 'instances') {
+    const plan = forecast && findColumnsPlan(source, options, forecast);
+    const model = { ...buildCaptionedColumns(source, picture, options.columns), plan };
+    return { source, options, model, plan: null };
+  }
+  const model = buildFocusedTimeline(source, options.messages);
   const plan = forecast && findPlan(source, model, options, forecast);
   return { source, options, model, plan };
 }
 
-/**
- * Returns the timeline model to draw, with its plan (the timeline as it will look later) attached.
- * The layout takes its positions from the plan, so arrows do not move as new ones appear.
- */
+/** Returns the model to draw. */
 export function attachPlan({ source, options, model, plan }: PlannedTimeline): TimelineModel {
+  if (model.view === 'columns') return model;
   const planned = plan
     ? { ...addPlannedArrows(source, model, plan, options.messages), plan }
     : model;
@@ -67,18 +64,18 @@ function findForecast(
 }
 
 /**
- * Adds the in-flight routine messages, such as heartbeats, that the future timeline `plan` draws. A
+ * Adds the in-flight routine messages, such as heartbeats, that the plan draws. A
  * routine message is drawn only if it turns out to have an effect. The plan reveals that early
  * enough to show the message in flight.
  */
 function addPlannedArrows(
   source: TimelineSource,
-  model: TimelineModel,
-  plan: TimelineModel,
+  model: ArrowTimeline,
+  plan: ArrowTimeline,
   options: FocusedTimelineOptions,
-): TimelineModel {
+): ArrowTimeline {
   const { wires } = source.snapshot.world;
-  const isDrawnIn = ({ arrows }: TimelineModel, id: number): boolean =>
+  const isDrawnIn = ({ arrows }: ArrowTimeline, id: number): boolean =>
     arrows.some((arrow) => arrow.id === id);
   const missing = wires
     .filter(({ id, message }) => isRoutineMessage(message) && isDrawnIn(plan, id))

@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { useEffect, useRef } from 'react';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/selection/timelineSource.ts';
+import type { ArrowTimeline } from '../../diagrams/timeline/types/timelineModel.ts';
 import type { PlannedTimeline } from './planTimeline.ts';
 
 /**
@@ -13,16 +13,17 @@ export function usePlanBeforeFaults({
   source,
   model,
   plan,
-}: PlannedTimeline): TimelineModel | null {
-  const shown = useRef<{ readonly source: TimelineSource; readonly plan: TimelineModel }>(null);
+}: PlannedTimeline): ArrowTimeline | null {
+  const shown = useRef<{ readonly source: TimelineSource; readonly plan: ArrowTimeline }>(null);
   const before = shown.current;
   const keepsPlan =
     before !== null &&
-    !model.hasOnlyColumns &&
+    model.view === 'arrows' &&
     model.story?.open.firstStep === before.plan.story?.open.firstStep &&
     hasOnlyFaultsSince(source, before.source);
   useEffect(() => {
-    if (!keepsPlan) shown.current = model.hasOnlyColumns ? null : { source, plan: plan ?? model };
+    if (!keepsPlan)
+      shown.current = model.view === 'columns' ? null : { source, plan: plan ?? model };
   });
   return keepsPlan ? before.plan : plan;
 }

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { getVocabulary } from '#engine/session/state/vocabulary';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/selection/timelineSource.ts';
 import { useSession, useSessionPart } from '../../hooks/useSession.ts';
 
 /**

@@ -2,6 +2,7 @@ import { greatest } from 'd3-array';
 import type { ReactElement, ReactNode } from 'react';
 import { boxesOverlap } from '#lib/geometry';
 import { type Address, formatAddress } from '#simulator/address';
+import type { ArrowLayout } from '../../diagrams/timeline/layout/layout.ts';
 import { getArrowLook } from '../../diagrams/timeline/types/marks.ts';
 import { createToPixels, UNTRANSLATED } from '../../diagrams/timeline/view/LabelText.tsx';
 import type { TimelineDrawing } from '../../diagrams/timeline/view/Timeline.tsx';
@@ -12,7 +13,8 @@ interface QuorumFramesProps {
   readonly quorums: readonly (readonly Address[])[];
   /** The servers that vote in the slide's slot. */
   readonly acceptors: readonly Address[];
-  readonly drawing: TimelineDrawing;
+  readonly layout: ArrowLayout;
+  readonly drawing: Omit<TimelineDrawing, 'layout'>;
 }
 
 /**
@@ -46,8 +48,13 @@ function findStretches(
  * Draws an outline in the timeline around each quorum's servers and the arrows between them. The
  * outline ends at the arrow that the slide highlights.
  */
-export function QuorumFrames({ quorums, acceptors, drawing }: QuorumFramesProps): ReactElement {
-  const { layout, labels, fontSize, nameWidth } = drawing;
+export function QuorumFrames({
+  quorums,
+  acceptors,
+  layout,
+  drawing,
+}: QuorumFramesProps): ReactElement {
+  const { labels, fontSize, nameWidth } = drawing;
   const px = createToPixels(fontSize);
 
   /**

@@ -15,7 +15,7 @@ import {
   type LabelForm,
 } from '../../diagrams/timeline/layout/labels/labelRequests.ts';
 import type { TimelineWait } from '../../diagrams/timeline/types/marks.ts';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import type { ArrowTimeline } from '../../diagrams/timeline/types/timelineModel.ts';
 
 /** The smallest factor by which the timeline may be compressed horizontally to fit its width. */
 const MIN_STRETCH = 0.95;
@@ -32,7 +32,7 @@ const getWaitKey = ({ lane, from }: TimelineWait): string => `${lane} ${from.ste
  * them. Returns one layout for each model, or null if together they are too wide.
  */
 export function packPage(
-  models: readonly TimelineModel[],
+  models: readonly ArrowTimeline[],
   firstStep: number,
   form: LabelForm,
   lanes: LaneLayout,
@@ -54,8 +54,8 @@ export function packPage(
   const packings = frames.map((frame) =>
     packTimeline(frame, getLabelRequests(frame, lanes, form), lanes, width, Infinity),
   );
-  const last = frames.at(-1) as TimelineModel;
-  const whole: TimelineModel = {
+  const last = frames.at(-1) as ArrowTimeline;
+  const whole: ArrowTimeline = {
     ...last,
     arrows: [...arrows.values()],
     waits: [...waits.values()],

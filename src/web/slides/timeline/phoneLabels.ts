@@ -1,6 +1,6 @@
 import type { Label, TimelineArrow, TimelineNote } from '../../diagrams/timeline/types/marks.ts';
 import { omitParts } from '../../diagrams/timeline/types/marks.ts';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import type { ArrowTimeline } from '../../diagrams/timeline/types/timelineModel.ts';
 
 /**
  * Shortens a timeline's labels for a phone, by dropping details that the diagram shows elsewhere.
@@ -11,10 +11,10 @@ import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.
  * @param hasAnswers whether the lesson calls a promise an "answer"
  */
 export function shortenForPhone(
-  model: TimelineModel,
+  model: ArrowTimeline,
   stars: readonly TimelineNote[],
   hasAnswers: boolean,
-): TimelineModel {
+): ArrowTimeline {
   function shorten(arrow: TimelineArrow): TimelineArrow {
     const { lines, sent, end, category, reportsVotes } = arrow;
     const endsAtStar = stars.some(({ at }) => at.step === end.step);

@@ -9,9 +9,9 @@ import { showsChosen } from '#engine/session/lesson/slideOptions';
 import { getHighestSlot } from '#engine/snapshot/logCells';
 import { binarySearchFirst } from '#lib/binarySearch';
 import { createLabel, getValuePart } from '../../diagrams/timeline/model/arrows/labelParts.ts';
+import type { TimelineSlide } from '../../diagrams/timeline/model/selection/slideMessages.ts';
 import type { TimelineNote } from '../../diagrams/timeline/types/marks.ts';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
-import type { TimelineSlide } from './messageEmphasis.ts';
+import type { ArrowTimeline } from '../../diagrams/timeline/types/timelineModel.ts';
 
 /**
  * Finds the latest slot in which more than one value was chosen, and returns a ★ note for the
@@ -50,7 +50,7 @@ function createStar(slide: TimelineSlide, slot: number, value: string): Timeline
 }
 
 /** Adds ★ notes to a timeline model. Each replaces any other note at the same event. */
-export function withStars(model: TimelineModel, stars: readonly TimelineNote[]): TimelineModel {
+export function withStars(model: ArrowTimeline, stars: readonly TimelineNote[]): ArrowTimeline {
   const others = model.notes.filter(({ at }) => stars.every((star) => star.at.step !== at.step));
   return { ...model, notes: [...others, ...stars].sort((a, b) => a.at.step - b.at.step) };
 }

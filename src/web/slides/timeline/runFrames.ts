@@ -11,7 +11,7 @@ import {
   type SlideStop,
 } from '#engine/session/lesson/slideOptions';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/selection/timelineSource.ts';
 import { findStepAfterSlide } from './slideTimeline.ts';
 
 /** The inputs from which the timeline of one slide or question is built. */

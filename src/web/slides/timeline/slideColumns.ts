@@ -7,14 +7,15 @@ import { matchesMessage } from '#engine/scenario/stepEvents';
 import { type SlideOptions, showsChosen } from '#engine/session/lesson/slideOptions';
 import { getHighestSlot } from '#engine/snapshot/logCells';
 import { describeMessage } from '#protocols/registry/presenters';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import type { Address } from '#simulator/address';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
 import {
   buildBallotsTimeline,
   buildInstancesTimeline,
 } from '../../diagrams/timeline/model/columns/columnTimeline.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/selection/timelineSource.ts';
 import { type Column, type ColumnMark, LOST_MARK } from '../../diagrams/timeline/types/columns.ts';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import type { ColumnTimeline } from '../../diagrams/timeline/types/timelineModel.ts';
 import { listViewerDrops } from './whatIfMessages.ts';
 
 /**
@@ -30,7 +31,7 @@ export function buildSlideColumns(
   options: SlideOptions,
   highlight: SlideHighlight | null,
   leftAtEvent: number | null,
-): TimelineModel | null {
+): ColumnTimeline | null {
   if (options.picture === 'instances') {
     const showsMin = options.introducedParts.includes('min');
     const model = buildInstancesTimeline(source, { showsMin, hidesOwnValues: !options.showsNotes });
@@ -66,9 +67,9 @@ function findContestOfWhatIf(source: TimelineSource, leftAtEvent: number | null)
 }
 
 function mapColumns(
-  model: TimelineModel,
+  model: ColumnTimeline,
   change: (column: Column, all: readonly Column[]) => Column,
-): TimelineModel {
+): ColumnTimeline {
   if (!model.columns) return model;
   const all = model.columns.columns;
   return {
@@ -83,9 +84,9 @@ function mapColumns(
  */
 function pointAtInstances(
   source: TimelineSource,
-  model: TimelineModel,
+  model: ColumnTimeline,
   { messages, seq }: SlideHighlight,
-): TimelineModel {
+): ColumnTimeline {
   const pointed = [...messages].flatMap((id) => source.trace.messages[id - 1] ?? []);
   return mapColumns(model, (column, all) => {
     const own = pointed.filter((message) => findColumnOf(message, all) === column);
@@ -112,7 +113,7 @@ function pointAtInstances(
  * receiver of a request, or the sender of a reply.
  */
 function getMarkedLane({ message, from, to }: TracedMessage): Address {
-  const isReply = ['promise', 'accepted', 'reject'].includes(describeMessage(message).category);
+  const isReply = hasCategoryTrait(describeMessage(message).category, 'phaseReply');
   return isReply ? from : to;
 }
 
@@ -147,9 +148,9 @@ function findColumnOf(traced: TracedMessage, columns: readonly Column[]): Column
  */
 function pointAtMarks(
   source: TimelineSource,
-  model: TimelineModel,
+  model: ColumnTimeline,
   { messages, quorums }: SlideHighlight,
-): TimelineModel {
+): ColumnTimeline {
   function isPointedAt({ message }: ColumnMark): boolean {
     const request = message && source.trace.messages[message.id - 1];
     if (!request) return false;

@@ -10,7 +10,7 @@ import { getScriptedRun } from '#engine/session/lesson/scriptedRun';
 import { resolveSlideOptions, type SlideOptions } from '#engine/session/lesson/slideOptions';
 import type { VocabularyName } from '#protocols/shared/vocabulary';
 import { getPhaseSpans, getTitleSpans } from '../../diagrams/timeline/layout/bands/roundSpans.ts';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/selection/timelineSource.ts';
 import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
 import { buildSlideTimeline } from './slideTimeline.ts';
 
@@ -63,6 +63,7 @@ export function buildSlidePlan(
     isPhone,
     firstStep,
   );
+  if (plan.view === 'columns') return plan;
   const minSpans = plan.rounds ? [...getTitleSpans(plan), ...getPhaseSpans(plan)] : [];
   // If the plan's beginning were cut off, the first slides would have no place in it.
   return { ...plan, keptStep: plan.firstStep, minSpans };

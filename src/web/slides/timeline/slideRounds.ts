@@ -16,6 +16,7 @@ import { getMessageSlot } from '#engine/snapshot/messageTitles';
 import { concludePhase, describeBand } from '../../diagrams/timeline/model/bands/bandTexts.ts';
 import { getRoundPhases } from '../../diagrams/timeline/model/bands/roundPhases.ts';
 import { toColumnSource } from '../../diagrams/timeline/model/columns/columnTimeline.ts';
+import type { TimelineSlide } from '../../diagrams/timeline/model/selection/slideMessages.ts';
 import type { TimelineBand } from '../../diagrams/timeline/types/bands.ts';
 import type {
   Label,
@@ -24,13 +25,12 @@ import type {
   TimelinePhase,
 } from '../../diagrams/timeline/types/marks.ts';
 import { omitParts } from '../../diagrams/timeline/types/marks.ts';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
-import type { TimelineSlide } from './messageEmphasis.ts';
+import type { ArrowTimeline } from '../../diagrams/timeline/types/timelineModel.ts';
 
 const contains = ({ firstStep, lastStep }: Band, step: number): boolean =>
   step >= firstStep && step < lastStep + 1;
 
-export function withRounds(model: TimelineModel, slide: TimelineSlide): TimelineModel {
+export function withRounds(model: ArrowTimeline, slide: TimelineSlide): ArrowTimeline {
   const getArrows = (band: Band): readonly TimelineArrow[] =>
     model.arrows.filter(({ sent }) => contains(band, sent.step));
   const bands = divideIntoBands(slide, null, 0)
@@ -108,7 +108,7 @@ function listPhases(
  */
 function markChoosingVote(
   { kind, tally }: TimelinePhase,
-  { arrows, notes }: TimelineModel,
+  { arrows, notes }: ArrowTimeline,
 ): readonly TimelineNote[] {
   const step = tally.steps[tally.majority - 1];
   const accept = arrows.find(({ end }) => end.step === step);
@@ -134,10 +134,10 @@ const awaitsPromise = (
  * round already names it.
  */
 function omitTitledSlots(
-  model: TimelineModel,
+  model: ArrowTimeline,
   bands: readonly Band[],
   { trace, eventIndex }: TimelineSlide,
-): TimelineModel {
+): ArrowTimeline {
   function shortenArrow(arrow: TimelineArrow): TimelineArrow {
     const traced = trace.messages[arrow.id - 1];
     const band = bands.find((one) => contains(one, arrow.sent.step));

@@ -13,6 +13,7 @@ import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { isJsonEqual } from '#lib/json';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { describeMessage } from '#protocols/registry/presenters';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import { isRoutineKind } from '#protocols/shared/presenter';
 import type { LogCellState } from '#protocols/shared/viewModels';
 import { findEnvelope, findServer } from '#simulator/world';
@@ -22,18 +23,22 @@ import {
   buildTimelineModel,
   type TimelineOptions,
 } from '../../diagrams/timeline/model/arrows/buildTimelineModel.ts';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
-import type {
-  Emphasis,
-  TimelineStyle,
-} from '../../diagrams/timeline/model/arrows/timelineStyle.ts';
-import { findStepAfterMessages } from '../../diagrams/timeline/model/arrows/visibleEvents.ts';
+import type { TimelineStyle } from '../../diagrams/timeline/model/arrows/timelineStyle.ts';
 import { getRoundPhases } from '../../diagrams/timeline/model/bands/roundPhases.ts';
 import { toColumnSource } from '../../diagrams/timeline/model/columns/columnTimeline.ts';
+import {
+  getEmphasis,
+  isInStep,
+  type TimelineSlide,
+} from '../../diagrams/timeline/model/selection/slideMessages.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/selection/timelineSource.ts';
+import {
+  type Emphasis,
+  findStepAfterMessages,
+} from '../../diagrams/timeline/model/selection/visibleEvents.ts';
 import type { NoteKind, TimelineNote, TimelineSpan } from '../../diagrams/timeline/types/marks.ts';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import type { ArrowTimeline, TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
 import { labelAsAnswer } from './answerWords.ts';
-import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis.ts';
 import { shortenForPhone } from './phoneLabels.ts';
 import { listRivalChoices, withStars } from './rivalChoices.ts';
 import { buildSlideColumns } from './slideColumns.ts';
@@ -105,6 +110,12 @@ export function findStepAfterSlide(
   return 0;
 }
 
+/** Builds a slide's timeline as columns if the slide asks for them, and otherwise as arrows. */
+export function buildSlideTimeline(...slide: Parameters<typeof buildSlideArrows>): TimelineModel {
+  const [source, , options, highlight, leftAtEvent = null] = slide;
+  return buildSlideColumns(source, options, highlight, leftAtEvent) ?? buildSlideArrows(...slide);
+}
+
 /**
  * Builds a slide's timeline, which emphasizes the events that are new on the slide and shows
  * earlier ones as background.
@@ -115,7 +126,7 @@ export function findStepAfterSlide(
  *   drawn.
  * @param firstStep the first event to show, if it should differ from the slide's default
  */
-export function buildSlideTimeline(
+export function buildSlideArrows(
   source: TimelineSource,
   stepStart: number,
   options: SlideOptions,
@@ -123,10 +134,7 @@ export function buildSlideTimeline(
   leftAtEvent: number | null = null,
   isPhone = false,
   firstStep?: number,
-): TimelineModel {
-  const columns = buildSlideColumns(source, options, highlight, leftAtEvent);
-  if (columns) return columns;
-
+): ArrowTimeline {
   // On the first slide, "hide the past" means hiding the run's earlier rounds.
   const hidesEarlierRounds = stepStart === 0 && !options.showsPast && !options.isGrowing;
   const focusStep = hidesEarlierRounds ? findLatestRoundStart(source) : stepStart;
@@ -229,9 +237,9 @@ function findSendBeforeCrash(
  * Returns the phase headings and vote counts for the latest slot in the timeline. There are none if
  * the slide hides what is chosen, because a vote count would give that away.
  */
-function getSlidePhases(slide: TimelineSlide, { arrows }: TimelineModel): TimelineModel['phases'] {
+function getSlidePhases(slide: TimelineSlide, { arrows }: ArrowTimeline): ArrowTimeline['phases'] {
   const latest = arrows.findLast(
-    ({ category, focus }) => focus !== 'past' && (category === 'prepare' || category === 'accept'),
+    ({ category, focus }) => focus !== 'past' && hasCategoryTrait(category, 'phaseRequest'),
   );
   const request = latest && slide.trace.messages[latest.id - 1];
   const slot = request ? getMessageSlot(request.message) : null;

@@ -13,6 +13,7 @@ import { cross, min } from 'd3-array';
 import type { Scenario } from '#engine/scenario/format/index';
 import type { SlideStop } from '#engine/session/lesson/slideOptions';
 import { segmentCrossesBox } from '#lib/geometry';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import { followPlan } from '../../diagrams/timeline/layout/axis/fitToPlan.ts';
 import type {
   FitToPage,
@@ -28,13 +29,14 @@ import { cutBefore } from '../../diagrams/timeline/layout/geometry/window.ts';
 import type { Fit } from '../../diagrams/timeline/layout/labels/fit.ts';
 import type { LabelRequest } from '../../diagrams/timeline/layout/labels/labelRequests.ts';
 import { STRONG_ARROW_COST } from '../../diagrams/timeline/layout/labels/placement.ts';
-import { layoutTimeline, type TimelineLayout } from '../../diagrams/timeline/layout/layout.ts';
+import type { ArrowLayout } from '../../diagrams/timeline/layout/layout.ts';
+import { layoutArrows } from '../../diagrams/timeline/layout/layoutArrows.ts';
 import { findChoosingPhase } from '../../diagrams/timeline/layout/phases/placePhases.ts';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
-import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/selection/timelineSource.ts';
+import type { ArrowTimeline } from '../../diagrams/timeline/types/timelineModel.ts';
 import { packPage } from './packPage.ts';
 import { type Frame, getRunFrames, type ScriptedFrame } from './runFrames.ts';
-import { buildSlideTimeline } from './slideTimeline.ts';
+import { buildSlideArrows } from './slideTimeline.ts';
 
 /**
  * The cached timeline inputs for each slide of a scenario, with the layouts computed so far for
@@ -73,7 +75,7 @@ interface Member {
    * The slide's timeline from the start of the run, so that it can be cut wherever the shared
    * layout begins.
    */
-  readonly model: TimelineModel;
+  readonly model: ArrowTimeline;
   /**
    * The earliest event that this slide needs to show. Consecutive slides can share one layout of the
    * timeline, but only if that layout begins at or before this event.
@@ -88,9 +90,9 @@ interface Member {
   readonly headingCount: number;
 }
 
-const build = (frame: Frame, isPhone: boolean, firstStep?: number): TimelineModel => {
+const build = (frame: Frame, isPhone: boolean, firstStep?: number): ArrowTimeline => {
   const { source, focusStep, options, highlight } = frame;
-  return buildSlideTimeline(source, focusStep, options, highlight, null, isPhone, firstStep);
+  return buildSlideArrows(source, focusStep, options, highlight, null, isPhone, firstStep);
 };
 
 const RUNS = new WeakMap<Scenario, Run>();
@@ -188,7 +190,7 @@ function measure(frame: Frame, isPhone: boolean, room: LayoutOptions): Member {
   // Round titles must not displace a label, so count the labels without them. Phase headings that
   // the slide explicitly asks for stay.
   const canOmitPhases = rounds !== undefined && !frame.options.showsPhases;
-  const alone = layoutTimeline(canOmitPhases ? { ...unnamed, phases: [] } : own, room);
+  const alone = layoutArrows(canOmitPhases ? { ...unnamed, phases: [] } : own, room);
   const model = build(frame, isPhone, 0);
   const labels = alone.labels
     .map(({ request }) => request)
@@ -216,9 +218,9 @@ function measure(frame: Frame, isPhone: boolean, room: LayoutOptions): Member {
  * Moves a timeline's first event back from `step` if necessary, so that no reply is drawn without
  * the prepare or accept that it answers.
  */
-function findPhaseStart({ arrows }: TimelineModel, step: number): number {
+function findPhaseStart({ arrows }: ArrowTimeline, step: number): number {
   const answered = arrows.filter(({ from, to, sent, end, category }) => {
-    const isOpen = sent.step < step && ['prepare', 'accept'].includes(category);
+    const isOpen = sent.step < step && hasCategoryTrait(category, 'phaseRequest');
     const isReply = (one: (typeof arrows)[number]): boolean =>
       one.sent.step === end.step && one.from === to && one.to === from;
     return isOpen && arrows.some((one) => isReply(one) && one.sent.step >= step);
@@ -230,7 +232,7 @@ function findPhaseStart({ arrows }: TimelineModel, step: number): number {
  * Counts the labels that overlap an arrow other than their own, or that could be mistaken for
  * another arrow's label.
  */
-const countCovering = ({ labels, arrows }: TimelineLayout): number =>
+const countCovering = ({ labels, arrows }: ArrowLayout): number =>
   labels.filter(
     ({ request, box, cost }) =>
       cost >= STRONG_ARROW_COST ||
@@ -243,17 +245,17 @@ const countCovering = ({ labels, arrows }: TimelineLayout): number =>
  * space is given up before any arrow or label is.
  */
 function listSpacings(
-  models: readonly TimelineModel[],
+  models: readonly ArrowTimeline[],
   firstStep: number,
-): (readonly TimelineModel[])[] {
+): (readonly ArrowTimeline[])[] {
   if (!models[0]?.rounds) return [models];
-  const forPhases = getPhaseSpans(cutBefore(models.at(-1) as TimelineModel, firstStep));
+  const forPhases = getPhaseSpans(cutBefore(models.at(-1) as ArrowTimeline, firstStep));
   const titled = models.map((model) => ({
     ...model,
     minSpans: getTitleSpans(cutBefore(model, firstStep)),
   }));
   const phased = titled.map((model) => ({ ...model, minSpans: [...model.minSpans, ...forPhases] }));
-  const omitPhases = (model: TimelineModel): TimelineModel => ({ ...model, phases: [] });
+  const omitPhases = (model: ArrowTimeline): ArrowTimeline => ({ ...model, phases: [] });
   return [phased, titled.map(omitPhases), models.map(omitPhases)];
 }
 
@@ -269,13 +271,13 @@ function planPage(
   const isAlone = members.length === 1;
   const firstStep = Math.min(...members.map((one) => (isAlone ? one.ownStep : one.neededStep)));
   const models = members.map(({ model }) => model);
-  const hasTooManyRounds = (model: TimelineModel): boolean =>
+  const hasTooManyRounds = (model: ArrowTimeline): boolean =>
     listRoundsInView(cutBefore(model, firstStep)).length > MAX_ROUNDS;
   if (!isAlone && models[0]?.rounds && models.some(hasTooManyRounds)) return null;
   const keepsLabels = (plan: Fit, i: number): boolean => {
     const { model, labels, coveringCount, headingCount } = members[i] as Member;
     const fitToPage = () => followPlan({ ...model, plan: plan.model }, plan, lanes, room.width);
-    const placed = layoutTimeline(model, { ...room, fitToPage });
+    const placed = layoutArrows(model, { ...room, fitToPage });
     const phases = placed.phases.map(({ phase }) => phase);
     const isShown = ({ key, note }: LabelRequest): boolean =>
       placed.labels.some(({ request }) => request.key === key) ||

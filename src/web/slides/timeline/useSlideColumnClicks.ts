@@ -1,7 +1,7 @@
 import { useContext, useMemo, useState } from 'react';
 import { findRoundEnd } from '#engine/narration/facts/openRound';
 import type { SlideOptions } from '#engine/session/lesson/slideOptions';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/selection/timelineSource.ts';
 import type { TimelineTarget } from '../../diagrams/timeline/types/targets.ts';
 import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
 import type { TimelineAction } from '../../diagrams/timeline/view/pointerTypes.ts';
@@ -59,7 +59,7 @@ export function useSlideColumnClicks(
   const model = useMemo((): TimelineModel => {
     if (rounds)
       return rounds.buildFocusedTimeline(source, { ...rounds.ROUND_OPTIONS, ...view?.round });
-    if (!view || !own.columns) return own;
+    if (!view || own.view !== 'columns' || !own.columns) return own;
     return { ...own, columns: { ...own.columns, pannedBy: view.pannedBy } };
   }, [source, own, view, rounds]);
   const wayBack = rounds ? { label: `show all ${position}s`, perform: () => setView(null) } : null;

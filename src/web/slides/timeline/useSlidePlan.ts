@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { SlideOptions } from '#engine/session/lesson/slideOptions';
 import { getForecast } from '#engine/session/views/forecast';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/selection/timelineSource.ts';
 import type { TimelineModel } from '../../diagrams/timeline/types/timelineModel.ts';
 import {
   isPageSession,

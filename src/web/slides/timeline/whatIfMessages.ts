@@ -3,7 +3,7 @@ import { listFaults } from '#engine/history/whatIf';
 import type { SlideHighlight } from '#engine/narration/facts/focus/slideHighlight';
 import { omitKeptFaults } from '#engine/session/lesson/keptFaults';
 import { isHeartbeat } from '#engine/snapshot/messageTitles';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
+import type { TimelineSource } from '../../diagrams/timeline/model/selection/timelineSource.ts';
 
 type WhatIfSource = Omit<TimelineSource, 'vocabulary'>;
 

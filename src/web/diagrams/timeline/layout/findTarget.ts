@@ -9,7 +9,7 @@ import {
   listColumnTargets,
 } from './columns/findColumnTarget.ts';
 import { getLoopHeight } from './geometry/geometry.ts';
-import type { TimelineLayout } from './layout.ts';
+import type { ArrowLayout, TimelineLayout } from './layout.ts';
 
 /**
  * The distance from an arrow's tip within which a click still hits the arrow, in em. A near miss
@@ -38,10 +38,12 @@ export function findTarget(
   pointer: Pointer,
   isClickable: (id: number) => boolean,
 ): TimelineTarget | null {
-  const { labels, arrows, lanes, model, columns, bands, findStepAt } = layout;
+  if (layout.view === 'columns')
+    return (
+      (layout.columns && findColumnTarget(layout.columns, pointer)) ?? findLane(layout, pointer)
+    );
+  const { labels, arrows, lanes, bands } = layout;
   const { x, y, reach } = pointer;
-  const inColumn = columns && findColumnTarget(columns, pointer);
-  if (inColumn) return inColumn;
   const titled = bands.find(({ title }) => boxesOverlap(title.box, { x, y, width: 0, height: 0 }));
   if (titled) return getBandTarget(titled);
   const gap = findGapOnLane(layout, pointer);
@@ -67,10 +69,15 @@ export function findTarget(
     (one) => getTipDistance(one) <= TIP_REACH && isClickable(one.arrow.id),
   );
   const nearest = least(near, getDistance) ?? least(justMissed, getTipDistance);
-  if (nearest) return { kind: 'arrow', id: nearest.arrow.id };
+  return nearest ? { kind: 'arrow', id: nearest.arrow.id } : findLane(layout, pointer);
+}
+
+function findLane(
+  { model, lanes, edgeStep, findStepAt }: TimelineLayout,
+  { x, y, reach }: Pointer,
+): Extract<TimelineTarget, { kind: 'lane' }> | null {
   const lane = model.lanes.find(({ id }) => Math.abs(lanes.yOf(id) - y) <= reach);
-  if (!lane || x < 0) return null;
-  return { kind: 'lane', lane: lane.id, step: findStepAt(x) ?? model.firstStep - 1 };
+  return lane && x >= 0 ? { kind: 'lane', lane: lane.id, step: findStepAt(x) ?? edgeStep } : null;
 }
 
 /** How close the pointer has to be to a lane to hit the gap between two events, in em. */
@@ -84,7 +91,7 @@ const MIDDLE = { reach: 0.4, share: 0.3 };
  * not crash the server there. It applies only in event order, in a timeline with bands.
  */
 function findGapOnLane(
-  { arrows, lanes, model, findStepAt }: TimelineLayout,
+  { arrows, lanes, model, findStepAt }: ArrowLayout,
   { x, y }: Point,
 ): TimelineTarget | null {
   const lane = model.lanes.find(({ id }) => Math.abs(lanes.yOf(id) - y) <= ON_LANE);
@@ -111,18 +118,15 @@ const TAP_ON_CROSSING = 0.2;
  * hit an arrow that passes through the lane. Lanes are tested separately for touch, because a tap's
  * hit radius is so large that some arrow or label would always win.
  */
-export function findTappedLane(
-  { arrows, lanes, model, columns, findStepAt }: TimelineLayout,
-  tap: Point,
-): TimelineTarget | null {
-  const lane = model.lanes.find(({ id }) => Math.abs(lanes.yOf(id) - tap.y) <= TAP_ON_LANE);
-  if (!lane || columns || tap.x < 0) return null;
-  const laneY = lanes.yOf(lane.id);
+export function findTappedLane(layout: TimelineLayout, tap: Point): TimelineTarget | null {
+  const lane = findLane(layout, { ...tap, reach: TAP_ON_LANE });
+  if (!lane || layout.view === 'columns') return null;
+  const { arrows, lanes } = layout;
+  const laneY = lanes.yOf(lane.lane);
   const crosses = ({ y1, y2 }: Segment): boolean =>
     Math.min(y1, y2) < laneY - lanes.gap / 2 && Math.max(y1, y2) > laneY + lanes.gap / 2;
-  if (arrows.some((one) => crosses(one) && getDistanceToSegment(tap, one) <= TAP_ON_CROSSING))
-    return null;
-  return { kind: 'lane', lane: lane.id, step: findStepAt(tap.x) ?? model.firstStep - 1 };
+  const isHit = (one: Segment): boolean => getDistanceToSegment(tap, one) <= TAP_ON_CROSSING;
+  return arrows.filter(crosses).some(isHit) ? null : lane;
 }
 
 function getDistanceToSegment({ x, y }: Point, { x1, y1, x2, y2 }: Segment): number {
@@ -135,25 +139,24 @@ function getDistanceToSegment({ x, y }: Point, { x1, y1, x2, y2 }: Segment): num
  * Returns the point at which to show the action label of an arrow, lane, round or column when it
  * has the keyboard focus.
  */
-export function getTargetPoint(
-  { arrows, lanes, columns, bands, getEdgeAfter }: TimelineLayout,
-  target: TimelineTarget,
-): Point | null {
-  if (target.kind === 'lane') return { x: getEdgeAfter(target.step), y: lanes.yOf(target.lane) };
+export function getTargetPoint(layout: TimelineLayout, target: TimelineTarget): Point | null {
+  if (target.kind === 'lane')
+    return { x: layout.getEdgeAfter(target.step), y: layout.lanes.yOf(target.lane) };
+  if (layout.view === 'columns')
+    return layout.columns && getColumnTargetPoint(layout.columns, target);
+  const { arrows, bands } = layout;
   const placed = arrows.find(({ arrow }) => target.kind === 'arrow' && arrow.id === target.id);
   if (placed) return { x: (placed.x1 + placed.x2) / 2, y: (placed.y1 + placed.y2) / 2 };
   const title = bands.find((one) => isJsonEqual(getBandTarget(one), target))?.title.box;
-  if (title) return { x: title.x + title.width / 2, y: title.y + title.height };
-  return columns && getColumnTargetPoint(columns, target);
+  return title ? { x: title.x + title.width / 2, y: title.y + title.height } : null;
 }
 
 /**
  * Lists the timeline's click targets in keyboard navigation order. These are either the columns
  * with their boxes, or the rounds' titles followed by the arrows.
  */
-export function listTargets({ columns, bands, model }: TimelineLayout): readonly TimelineTarget[] {
-  const arrows = model.arrows.map(({ id }): TimelineTarget => ({ kind: 'arrow', id }));
-  return columns
-    ? listColumnTargets(columns)
-    : [...bands.flatMap((one) => getBandTarget(one) ?? []), ...arrows];
+export function listTargets(layout: TimelineLayout): readonly TimelineTarget[] {
+  if (layout.view === 'columns') return layout.columns ? listColumnTargets(layout.columns) : [];
+  const arrows = layout.model.arrows.map(({ id }): TimelineTarget => ({ kind: 'arrow', id }));
+  return [...layout.bands.flatMap((one) => getBandTarget(one) ?? []), ...arrows];
 }

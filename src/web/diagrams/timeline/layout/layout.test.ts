@@ -57,11 +57,6 @@ test('a slot can be named only where it changes, and times are shown only if the
   expect(layoutTimeline(model, { ...OPTIONS, spacing: 'time' }).ticks).not.toEqual([]);
 });
 
-test('a picture of columns has no time axis, even if the arrows were given one', () => {
-  const model = { ...createModel([]), currentStep: 0, hasOnlyColumns: true };
-  expect(layoutTimeline(model, { ...OPTIONS, spacing: 'time' }).ticks).toEqual([]);
-});
-
 test('a broadcast has one label, even if one is asked for on each copy', () => {
   const model = createModel([0]);
   const [first] = model.arrows as [TimelineArrow];

@@ -2,7 +2,7 @@ import { type Box, boxesOverlap, type Size, segmentCrossesBox } from '#lib/geome
 import type { TimelineArrow } from '../types/marks.ts';
 import { getBoxDistance } from './geometry/geometry.ts';
 import type { PlacedArrow } from './labels/placement.ts';
-import type { TimelineLayout } from './layout.ts';
+import type { ArrowLayout } from './layout.ts';
 import { getPointOnRoute, listTakenBoxes, type Tokens } from './placeTokens.ts';
 
 // All lengths are in em.
@@ -52,7 +52,7 @@ function listBoxes(placed: PlacedArrow, size: Size): readonly Box[] {
  * position.
  */
 export function placeInvitation(
-  layout: TimelineLayout,
+  layout: ArrowLayout,
   tokens: Tokens,
   size: Size,
   isCandidate: (arrow: TimelineArrow) => boolean,

@@ -1,7 +1,7 @@
 import { range, sort } from 'd3-array';
 import { type Box, boxesOverlap, segmentCrossesBox } from '#lib/geometry';
 import { getTextWidth } from '../../textWidth.ts';
-import type { TimelineLayout } from './layout.ts';
+import type { ArrowLayout } from './layout.ts';
 import { listTakenBoxes, type Tokens } from './placeTokens.ts';
 
 // All lengths are in em.
@@ -73,7 +73,7 @@ function lineUp(parts: readonly QueuePart[], start: number, y: number): readonly
  * Whether nothing is drawn in or close to a box on this lane. That includes timer bars, which run
  * along the lane itself.
  */
-function isFree(layout: TimelineLayout, taken: readonly Box[], lane: number, box: Box): boolean {
+function isFree(layout: ArrowLayout, taken: readonly Box[], lane: number, box: Box): boolean {
   const { arrows, model, xOf } = layout;
   const padded = { ...box, x: box.x - CLEARANCE, width: box.width + 2 * CLEARANCE };
   const isOnTimer = model.waits?.some(
@@ -92,7 +92,7 @@ function isFree(layout: TimelineLayout, taken: readonly Box[], lane: number, box
  * @param taken the boxes of everything else that is drawn, except the arrows
  */
 function placeQueue(
-  layout: TimelineLayout,
+  layout: ArrowLayout,
   taken: readonly Box[],
   queue: ClientQueue,
 ): readonly PlacedQueuePart[] {
@@ -118,7 +118,7 @@ function placeQueue(
  * such as "2 queued", fits.
  */
 export function placeQueues(
-  layout: TimelineLayout,
+  layout: ArrowLayout,
   tokens: Tokens,
   queues: readonly ClientQueue[],
 ): readonly (ClientQueue & { readonly parts: readonly PlacedQueuePart[] })[] {

@@ -1,6 +1,6 @@
 import { type Box, boxesOverlap, segmentCrossesBox } from '#lib/geometry';
 import { getTextWidth } from '../../textWidth.ts';
-import type { TimelineLayout } from './layout.ts';
+import type { ArrowLayout } from './layout.ts';
 import { placeStub } from './phases/placeStubs.ts';
 
 /**
@@ -19,7 +19,7 @@ interface StubLabel {
  * Places a label such as "to S3" on the first message to a crashed server that has space for it.
  * Such a message is drawn as a short line, which would otherwise seem to point at the next lane.
  */
-export function placeStubLabel(layout: TimelineLayout): StubLabel | undefined {
+export function placeStubLabel(layout: ArrowLayout): StubLabel | undefined {
   const { model, labels, phases, arrows, left, width } = layout;
   const stubs = (model.story && model.stubs) || [];
   const candidates = stubs.flatMap((stub) => {

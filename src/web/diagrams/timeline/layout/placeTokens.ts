@@ -11,8 +11,8 @@ import type { Journey, LabelPart } from '../types/marks.ts';
 import { getLabelWidth, getPartWidth } from './geometry/geometry.ts';
 import { getTravelState, type Hop } from './geometry/motion.ts';
 import { getCrashBoxes } from './labels/crashMarks.ts';
-import type { PlacedLabel } from './labels/placement.ts';
-import type { TimelineLayout } from './layout.ts';
+import type { PlacedArrow, PlacedLabel } from './labels/placement.ts';
+import type { ArrowLayout, ColumnLayout, TimelineLayout } from './layout.ts';
 import { getStarBox, placeStars } from './phases/placeStars.ts';
 import { placeStubLabel } from './placeStubLabel.ts';
 
@@ -79,6 +79,8 @@ const CLEARANCE = 0.08;
  */
 const TIGHT_CLEARANCE = -0.3;
 
+const NO_ARROWS: Pick<ArrowLayout, 'clock' | 'labels'> = { labels: [] };
+
 export function getPointOnRoute({ x1, y1, x2, y2 }: Segment, share: number): Point {
   return { x: x1 + (x2 - x1) * share, y: y1 + (y2 - y1) * share };
 }
@@ -94,8 +96,9 @@ export function getTokenBox(token: Omit<PlacedToken, 'rest'>, share: number): Bo
  * Lists the paths along which messages are animated: the arrows, and the vertical lines within
  * columns.
  */
-export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly Route[] {
-  const routes = arrows.map(
+export function listRoutes(layout: TimelineLayout): readonly Route[] {
+  if (layout.view === 'columns') return listColumnRoutes(layout);
+  return layout.arrows.map(
     ({ arrow, ...ends }): Route => ({
       ...ends,
       journey: arrow,
@@ -104,6 +107,10 @@ export function listRoutes({ arrows, columns, lanes }: TimelineLayout): readonly
       trailY: ends.y1,
     }),
   );
+}
+
+function listColumnRoutes({ columns, lanes }: ColumnLayout): readonly Route[] {
+  const routes: Route[] = [];
   const clearance = (columns?.markHeight ?? 0) / 2 + DOT_SIZE;
   for (const { column, x } of columns?.columns ?? []) {
     const proposer = column.proposer ?? column.repliesTo;
@@ -176,15 +183,15 @@ function omitChip(label: PlacedLabel, route: Route, chip: LabelPart): PlacedLabe
  * Whether the box that shows a message in flight would hide the arrow of another event, or be so
  * near a lane that the message would seem to have arrived.
  */
-function isChipInTheWay(route: Route, box: Box, { lanes, arrows }: TimelineLayout): boolean {
+function isChipInTheWay(route: Route, box: Box, layout: TimelineLayout): boolean {
+  const { lanes } = layout;
   const laneMargin = Math.max(LANE_CLEARANCE, (lanes.gap - CHIP_HEIGHT) / 4);
   // In a column, it would also seem to belong to a mark just above or below it.
   const margin = route.x1 === route.x2 ? MARK_CLEARANCE : laneMargin;
   const isOnLane = lanes.ys.some((y) => box.y - margin < y && y < box.y + box.height + margin);
-  const hidesArrow = arrows.some(
-    (other) => other.arrow.sent.step !== route.journey.sent.step && segmentCrossesBox(other, box),
-  );
-  return isOnLane || hidesArrow;
+  const isHidden = (other: PlacedArrow): boolean =>
+    other.arrow.sent.step !== route.journey.sent.step && segmentCrossesBox(other, box);
+  return isOnLane || (layout.view !== 'columns' && layout.arrows.some(isHidden));
 }
 
 /**
@@ -192,10 +199,11 @@ function isChipInTheWay(route: Route, box: Box, { lanes, arrows }: TimelineLayou
  * travelling, and null for any other message. Its position is kept free, because the other messages
  * would otherwise move just as the user aims to drop the next one.
  */
-function getVacatedRoute(route: Route, { arrows, lanes }: TimelineLayout): Route | null {
+function getVacatedRoute(route: Route, layout: TimelineLayout): Route | null {
   const { id, status, sent, end } = route.journey;
   const hadToken = status === 'dropped' && Number.isInteger(end.step);
-  if (!hadToken) return null;
+  if (!hadToken || layout.view === 'columns') return null;
+  const { arrows, lanes } = layout;
   const broadcast = arrows.map(({ arrow }) => arrow).filter((one) => one.sent.step === sent.step);
   const own = broadcast.find((one) => one.id === id);
   if (!own || !broadcast.some((one) => one.status === 'pending')) return null;
@@ -213,9 +221,12 @@ export interface Tokens {
  * Lists the boxes of the timeline's texts and markers that do not depend on the messages in flight.
  */
 function listFixedTexts(layout: TimelineLayout): Box[] {
-  const { columns, phases, brackets, bands } = layout;
+  if (layout.view === 'columns') {
+    const parts = layout.columns?.columns.flatMap(({ marks, texts }) => [...marks, ...texts]);
+    return parts?.flatMap(({ box }) => box ?? []) ?? [];
+  }
+  const { phases, brackets, bands } = layout;
   const texts = [
-    ...(columns?.columns ?? []).flatMap(({ marks, texts }) => [...marks, ...texts]),
     ...bands.flatMap(({ title, result }) => [title, result]),
     ...brackets,
     placeStubLabel(layout),
@@ -244,13 +255,14 @@ export const listTakenBoxes = (layout: TimelineLayout, { tokens, labels }: Token
  * never move aside for a box. If a box finds no free position, the message becomes a dot and the
  * arrow's label keeps the value.
  */
-export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
-  const routes = listRoutes(layout).flatMap((route) =>
+export function placeTokens(layout: TimelineLayout, hop: Hop | null, isHidden = false): Tokens {
+  const routes = (isHidden ? [] : listRoutes(layout)).flatMap((route) =>
     hasToken(route, hop) ? route : (getVacatedRoute(route, layout) ?? []),
   );
   const taken = routes.length > 0 ? listFixedTexts(layout) : [];
   const tokens: PlacedToken[] = [];
-  let { labels } = layout;
+  const { clock, labels: allLabels } = layout.view === 'columns' ? NO_ARROWS : layout;
+  let labels = allLabels;
 
   function isClear(
     box: Box,
@@ -295,14 +307,14 @@ export function placeTokens(layout: TimelineLayout, hop: Hop | null): Tokens {
     if (route.journey.awaitsRelease) return placeHeldToken(route);
     const { sent, end, status } = route.journey;
     // In a timeline drawn to scale, a message's position follows from the current time.
-    if (layout.clock && status === 'pending') {
-      const share = (layout.clock.now - sent.time) / (end.time - sent.time || 1);
+    if (clock && status === 'pending') {
+      const share = (clock.now - sent.time) / (end.time - sent.time || 1);
       return { ...route, chip: null, rest: share };
     }
     const chip = getChip(route, layout);
     // This message arrives during the transition, so it never pauses on its arrow.
     if (status !== 'pending') return { ...route, chip, rest: RESTS[0] };
-    if (chip && !areValuesListed(route, layout.labels)) {
+    if (chip && !areValuesListed(route, allLabels)) {
       const shortened = labels.map((label) =>
         isLabelOf(route, label) ? omitChip(label, route, chip) : label,
       );

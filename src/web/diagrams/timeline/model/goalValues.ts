@@ -7,9 +7,9 @@ import { flattenCondition } from '#engine/scenario/evaluateCondition';
 import type { Condition } from '#engine/scenario/format/index';
 import { NO_OP, type Value } from '#protocols/shared/value';
 import { getParts, type TimelineArrow, type TimelineNote } from '../types/marks.ts';
-import type { TimelineModel } from '../types/timelineModel.ts';
+import type { ArrowTimeline } from '../types/timelineModel.ts';
 import { getValuePart } from './arrows/labelParts.ts';
-import type { TimelineSource } from './arrows/timelineSource.ts';
+import type { TimelineSource } from './selection/timelineSource.ts';
 
 /**
  * Lists the values that a puzzle's condition requires to be, or not to be, chosen, proposed or
@@ -28,7 +28,7 @@ export function listGoalValues(condition: Condition): readonly Value[] {
  * label on a lane that names the value. Decided values need no such label, because the log shows
  * them.
  */
-export function keepGoalValues(model: TimelineModel, source: TimelineSource): TimelineModel {
+export function keepGoalValues(model: ArrowTimeline, source: TimelineSource): ArrowTimeline {
   const { scenario, trace, futureTrace } = source;
   const { slotEvents } = futureTrace ?? trace;
   const isDecided = (value: Value): boolean =>

@@ -9,7 +9,7 @@ import { microsToMs } from '#simulator/time';
 import type { Label, TimelineNote } from '../types/marks.ts';
 import { getValuePart } from './arrows/labelParts.ts';
 import { describeDecision } from './arrows/stateChanges.ts';
-import type { TimelineSource } from './arrows/timelineSource.ts';
+import type { TimelineSource } from './selection/timelineSource.ts';
 
 /**
  * Adds a puzzle's own labels to the `usual` ones on the servers' lanes, up to the event `lastStep`.

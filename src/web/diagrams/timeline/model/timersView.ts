@@ -20,7 +20,7 @@ import { getTimeouts } from '#engine/snapshot/timeouts';
 import type { ClerkCall } from '#protocols/api/clerkCalls';
 import { type Micros, msToMicros } from '#simulator/time';
 import { hasSlowServer, type PendingTimer } from '#simulator/world';
-import type { TimelineSource } from './arrows/timelineSource.ts';
+import type { TimelineSource } from './selection/timelineSource.ts';
 
 export interface TimersView {
   readonly from: Micros;

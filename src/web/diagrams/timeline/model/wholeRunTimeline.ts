@@ -5,13 +5,13 @@ import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import type { MessageCategory } from '#protocols/shared/viewModels';
 import type { TimelineArrow } from '../types/marks.ts';
-import type { TimelineModel } from '../types/timelineModel.ts';
+import type { ArrowTimeline } from '../types/timelineModel.ts';
 import { buildTimelineModel, type TimelineOptions } from './arrows/buildTimelineModel.ts';
-import type { TimelineSource } from './arrows/timelineSource.ts';
-import type { Emphasis } from './arrows/timelineStyle.ts';
 import { keepGoalValues } from './goalValues.ts';
-import { listBugMessages, listPuzzleMessages } from './puzzleMessages.ts';
 import { addPuzzleNotes } from './puzzleNotes.ts';
+import { listBugMessages, listPuzzleMessages } from './selection/puzzleMessages.ts';
+import type { TimelineSource } from './selection/timelineSource.ts';
+import type { Emphasis } from './selection/visibleEvents.ts';
 
 /**
  * Whether the scenario's timeline shows the whole run at once, instead of being divided into
@@ -43,7 +43,7 @@ const COUNTED_REPLIES: readonly MessageCategory[] = [
 export function buildWholeRunTimeline(
   source: TimelineSource,
   options: Pick<TimelineOptions, 'filter' | 'lastStep' | 'pinned' | 'style' | 'showsWait'>,
-): TimelineModel {
+): ArrowTimeline {
   const { messages } = source.futureTrace ?? source.trace;
   const sendingEvents = new Set(messages.map(({ sentEventIndex }) => sentEventIndex));
   const bugMessages = listBugMessages(source);

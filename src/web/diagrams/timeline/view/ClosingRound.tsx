@@ -1,11 +1,11 @@
 import { type ReactElement, useLayoutEffect, useRef, useState } from 'react';
-import type { TimelineLayout } from '../layout/layout.ts';
+import type { ArrowLayout } from '../layout/layout.ts';
 import { getArrowLook, getArrowTone } from '../types/marks.ts';
 import type { ToPixels } from './LabelText.tsx';
 import { getArrowPoints } from './paths.ts';
 
 interface ClosingRoundProps {
-  readonly layout: TimelineLayout;
+  readonly layout: ArrowLayout;
   readonly px: ToPixels;
   /**
    * Whether the run is playing or in an animated transition. It is false for a seek, which shows
@@ -16,7 +16,7 @@ interface ClosingRoundProps {
 
 interface Closing {
   /** The last layout in which the finished round was still drawn in full. */
-  readonly from: TimelineLayout;
+  readonly from: ArrowLayout;
   /**
    * The x position, in em, of the timeline's edge next to the log, towards which the arrows shrink.
    */
@@ -76,10 +76,10 @@ export function ClosingRound({ layout, px, isMoving }: ClosingRoundProps): React
  * Returns the closing animation for the round in the layout `from`, or null unless the run has
  * moved on to another round that replaces it.
  */
-function findClosing(from: TimelineLayout, to: TimelineLayout): Closing | null {
+function findClosing(from: ArrowLayout, to: ArrowLayout): Closing | null {
   const slot = from.model.openSlot ?? null;
   const hasGoneOn = to.model.currentStep > from.model.currentStep;
-  if (slot === null || !hasGoneOn || to.model.hasOnlyColumns) return null;
+  if (slot === null || !hasGoneOn) return null;
   // A round that stays in the story narrows into a closed band instead.
   return to.bands.length > 1 ? null : { from, x: to.width };
 }

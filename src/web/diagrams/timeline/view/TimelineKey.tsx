@@ -7,16 +7,12 @@ interface TimelineKeyProps {
   /** The size of the timeline's SVG, in px. */
   readonly box: { readonly width: number; readonly height: number };
   readonly fontSize: number;
-  /**
-   * The width of the drawing area, in em. `nameWidth` is the width of the server names to its left.
-   */
-  readonly width: number;
   readonly nameWidth: number;
 }
 
 /** The legend under the timeline. It is HTML beside the SVG, so that a browser translates it. */
 export function TimelineKey(props: TimelineKeyProps): ReactNode {
-  const { layout, box, fontSize, width, nameWidth } = props;
+  const { layout, box, fontSize, nameWidth } = props;
   const { parts, x, y, isAtEnd } = placeTimelineKey(layout, nameWidth);
   const plain = parts.length === 1 ? parts.find(({ ring }) => !ring) : undefined;
   const place = {
@@ -25,7 +21,7 @@ export function TimelineKey(props: TimelineKeyProps): ReactNode {
     '--box-height': box.height / fontSize,
     '--left': nameWidth + x,
     '--middle': y,
-    '--width': width - x,
+    '--width': layout.width - x,
   };
   return (
     <p

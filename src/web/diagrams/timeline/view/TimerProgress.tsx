@@ -1,12 +1,12 @@
 import { scaleLinear } from 'd3-scale';
 import { type ReactElement, useLayoutEffect, useRef } from 'react';
 import type { TimelineMotion } from '../layout/geometry/motion.ts';
-import type { TimelineLayout } from '../layout/layout.ts';
+import type { ArrowLayout } from '../layout/layout.ts';
 import type { TimelineWait } from '../types/marks.ts';
 import type { ToPixels } from './LabelText.tsx';
 
 interface TimerProgressProps {
-  readonly layout: TimelineLayout;
+  readonly layout: ArrowLayout;
   readonly motion: TimelineMotion;
   readonly px: ToPixels;
 }

@@ -38,13 +38,9 @@ export interface Plot {
   readonly layout: TimelineLayout;
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly tokens: RefObject<TokensHandle | null>;
-  /**
-   * The font size in px. `nameWidth` and `plotWidth` are the widths of the server names and of the
-   * drawing area, in em.
-   */
+  /** The font size in px. `nameWidth` is the width of the server names, in em. */
   readonly fontSize: number;
   readonly nameWidth: number;
-  readonly plotWidth: number;
   /** The clickable parts of the timeline, in keyboard navigation order. */
   readonly clickable: readonly TimelineTarget[];
 }

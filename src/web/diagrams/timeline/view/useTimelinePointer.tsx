@@ -171,9 +171,10 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     const { model } = layout;
     if (lane === null || !props.getAction?.({ kind: 'lane', lane, step: model.currentStep }))
       return false;
-    const afterColumns = layout.columns?.columns.map(({ column }) => column.lastStep) ?? [];
-    const amongArrows = [model.firstStep - 1, ...layout.steps].sort((a, b) => a - b);
-    const steps = [...new Set([...afterColumns, ...amongArrows])].filter(
+    const inView = [layout.edgeStep, ...layout.steps];
+    // Columns are passed from left to right, even if one ends after the next.
+    if (layout.view !== 'columns') inView.sort((a, b) => a - b);
+    const steps = [...new Set(inView)].filter(
       (step) => Number.isInteger(step) && step < model.currentStep,
     );
     const moment = getFocusedMoment();

@@ -2,7 +2,6 @@ import { X } from 'lucide-react';
 import {
   type CSSProperties,
   type MouseEvent,
-  type ReactElement,
   type ReactNode,
   useLayoutEffect,
   useRef,
@@ -23,7 +22,7 @@ import './waitingMessages.css';
  * overlaid on the messages' boxes in the *Ballots* view, and on collapsed columns that hide such
  * boxes.
  */
-export function WaitingMessages({ drawing }: { readonly drawing: TimelineDrawing }): ReactElement {
+export function WaitingMessages({ drawing }: { readonly drawing: TimelineDrawing }): ReactNode {
   const { layout, fontSize, nameWidth } = drawing;
   const session = usePageSession();
   const text = usePhraseFormatter();
@@ -72,6 +71,7 @@ export function WaitingMessages({ drawing }: { readonly drawing: TimelineDrawing
     height: `${height}em`,
   });
 
+  if (layout.view !== 'columns') return null;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only watches the buttons inside it
     <div

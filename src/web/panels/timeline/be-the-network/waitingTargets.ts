@@ -6,7 +6,7 @@
 
 import type { Box } from '#lib/geometry';
 import { getTextWidth } from '../../../diagrams/textWidth.ts';
-import type { TimelineLayout } from '../../../diagrams/timeline/layout/layout.ts';
+import type { ColumnLayout } from '../../../diagrams/timeline/layout/layout.ts';
 import { getText } from '../../../diagrams/timeline/types/marks.ts';
 
 export interface WaitingBox {
@@ -49,7 +49,7 @@ const STAR_ROOM = 2.4;
  */
 const MIN_WIDTH_FOR_WORDS = 4.5;
 
-export function listWaitingBoxes({ columns }: TimelineLayout): readonly WaitingBox[] {
+export function listWaitingBoxes({ columns }: ColumnLayout): readonly WaitingBox[] {
   return (columns?.columns ?? []).flatMap(({ column, marks }) =>
     marks.flatMap(({ mark: { lane, waiting, message }, box, lines }) => {
       if (!waiting) return [];
@@ -59,7 +59,7 @@ export function listWaitingBoxes({ columns }: TimelineLayout): readonly WaitingB
   );
 }
 
-export function listWaitingFolds({ columns, model }: TimelineLayout): readonly WaitingFold[] {
+export function listWaitingFolds({ columns, model }: ColumnLayout): readonly WaitingFold[] {
   return (columns?.folds ?? []).flatMap((fold): WaitingFold | [] => {
     const { first, last, x1, x2, top, bottom, rows, pannedBy } = fold;
     const hidden = model.columns?.columns.slice(Math.max(0, first), last + 1) ?? [];

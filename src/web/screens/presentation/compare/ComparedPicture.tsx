@@ -116,9 +116,10 @@ interface KeyReporterProps extends Pick<ComparedPictureProps, 'onSigns'> {
 function KeyReporter({ drawing: { layout, nameWidth }, onSigns }: KeyReporterProps): null {
   const { parts } = placeTimelineKey(layout, nameWidth);
   // Tallies may cover the line of the arrows' key, which then has no parts.
-  const key = layout.columns
-    ? parts.flatMap(({ ring, text }) => (ring ? [] : text)).join('')
-    : formatTimelineKey(layout).replace(/◯[^\u00a0]*/g, '');
+  const key =
+    layout.view === 'columns'
+      ? parts.flatMap(({ ring, text }) => (ring ? [] : text)).join('')
+      : formatTimelineKey(layout).replace(/◯[^\u00a0]*/g, '');
   useEffect(() => onSigns(key), [onSigns, key]);
   return null;
 }

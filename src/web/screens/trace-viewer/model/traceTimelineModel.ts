@@ -18,7 +18,7 @@ import type {
   TimelineMarker,
   TimelineNote,
 } from '../../../diagrams/timeline/types/marks.ts';
-import type { TimelineModel } from '../../../diagrams/timeline/types/timelineModel.ts';
+import type { ArrowTimeline } from '../../../diagrams/timeline/types/timelineModel.ts';
 import type { ShortNames } from './shortNames.ts';
 import { sliceAround } from './stepFilters.ts';
 import { describeTraceStep, getTraceArrows, type TraceArrow } from './traceViewModel.ts';
@@ -61,7 +61,7 @@ export function buildTraceTimeline(
   names: ShortNames,
   lanes: readonly TimelineLane[],
   { visible, drawn, selectedStep, cited, emphasized }: TimelineExcerpt,
-): { model: TimelineModel; emphasizedArrows: ReadonlySet<number> } {
+): { model: ArrowTimeline; emphasizedArrows: ReadonlySet<number> } {
   const stepAt = (index: number) => trace.steps[index] as ImportedStep;
   const nameLine = (index: number) => formatLineReference(trace, stepAt(index).line);
   const getMoment = (step: number): Moment => ({
@@ -145,6 +145,7 @@ export function buildTraceTimeline(
   ];
   return {
     model: {
+      view: 'arrows',
       lanes,
       arrows,
       notes,

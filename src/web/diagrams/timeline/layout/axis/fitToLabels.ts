@@ -13,7 +13,7 @@
  */
 
 import { binarySearchFirst } from '#lib/binarySearch';
-import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { ArrowTimeline } from '../../types/timelineModel.ts';
 import type { LaneLayout } from '../geometry/geometry.ts';
 import { cutBefore, getMoments } from '../geometry/window.ts';
 import type { Detail, Fit } from '../labels/fit.ts';
@@ -42,7 +42,7 @@ export interface Room {
 }
 
 interface Attempt extends Packing {
-  readonly model: TimelineModel;
+  readonly model: ArrowTimeline;
   readonly requests: readonly LabelRequest[];
   readonly width: number;
 }
@@ -87,7 +87,7 @@ const MAX_SQUEEZE = 1.35;
  * from the model's `focusStep` on should stay visible, so they get shorter and then fewer labels
  * until they fit. Earlier events get the remaining width, and the oldest are cut off.
  */
-export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Room): Fit {
+export function fitToLabels(whole: ArrowTimeline, lanes: LaneLayout, options: Room): Fit {
   const room = options.width / options.zoom;
   const isNarrow =
     whole.namesPhases === true && room < MIN_FULL_ROUND_WIDTH && !options.isBesideBands;

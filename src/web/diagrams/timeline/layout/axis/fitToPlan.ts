@@ -8,7 +8,7 @@
  */
 
 import { scaleLinear } from 'd3-scale';
-import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { ArrowTimeline } from '../../types/timelineModel.ts';
 import type { LaneLayout } from '../geometry/geometry.ts';
 import { cutBefore, getMoments } from '../geometry/window.ts';
 import type { Fit } from '../labels/fit.ts';
@@ -26,7 +26,7 @@ const UNPLANNED_WIDTH = 3;
  * Caches the layouts of each plan (the timeline as it will look once the run has played on), keyed
  * by the available size.
  */
-const FITS = new WeakMap<TimelineModel, Map<string, Fit>>();
+const FITS = new WeakMap<ArrowTimeline, Map<string, Fit>>();
 
 /**
  * Lays out the timeline with each event at the position that it has in the model's plan (the
@@ -35,7 +35,7 @@ const FITS = new WeakMap<TimelineModel, Map<string, Fit>>();
  * itself.
  */
 export function fitToPlan(
-  whole: TimelineModel,
+  whole: ArrowTimeline,
   lanes: LaneLayout,
   room: Room & LayoutOptions,
 ): Fit {
@@ -50,7 +50,7 @@ export function fitToPlan(
  * timeline must begin at or before the current step, and contain every message that the caption
  * cites.
  */
-function hasPlacesFor({ model: plan }: Fit, { currentStep, arrows }: TimelineModel): boolean {
+function hasPlacesFor({ model: plan }: Fit, { currentStep, arrows }: ArrowTimeline): boolean {
   if (getMoments(plan).length < 2 || currentStep < plan.firstStep) return false;
   return arrows.every(
     ({ isCited, sent }) => !isCited || plan.arrows.some((one) => one.sent.step === sent.step),
@@ -61,7 +61,7 @@ function hasPlacesFor({ model: plan }: Fit, { currentStep, arrows }: TimelineMod
  * Lays out the timeline with each event at the position that it has in `plan`, the layout of the
  * timeline as it will look once the run has played on.
  */
-export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, width: number): Fit {
+export function followPlan(whole: ArrowTimeline, plan: Fit, lanes: LaneLayout, width: number): Fit {
   const steps = getMoments(plan.model).map(({ step }) => step);
   const model = cutBefore(whole, Math.max(whole.firstStep, plan.model.firstStep));
   const scale = scaleLinear(
@@ -106,7 +106,7 @@ export function followPlan(whole: TimelineModel, plan: Fit, lanes: LaneLayout, w
   };
 }
 
-function fitOnce(plan: TimelineModel, lanes: LaneLayout, room: Room): Fit {
+function fitOnce(plan: ArrowTimeline, lanes: LaneLayout, room: Room): Fit {
   const key = [room.width, room.zoom, room.isBesideBands, lanes.ys, lanes.bottom].join();
   const known = FITS.get(plan) ?? new Map<string, Fit>();
   const fit = known.get(key) ?? fitToLabels(plan, lanes, room);

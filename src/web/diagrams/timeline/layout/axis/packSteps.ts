@@ -13,7 +13,7 @@
 
 import { type Segment, segmentCrossesBox } from '#lib/geometry';
 import type { TimelineArrow, TimelineWait } from '../../types/marks.ts';
-import type { MinSpan, TimelineModel } from '../../types/timelineModel.ts';
+import type { ArrowTimeline, MinSpan } from '../../types/timelineModel.ts';
 import { getLabelWidth, type LaneLayout } from '../geometry/geometry.ts';
 import { getMoments } from '../geometry/window.ts';
 import { isInlineNote, type StepScale } from '../labels/labelCandidates.ts';
@@ -87,7 +87,7 @@ const WIDENING_SHARE = 0.5;
  * @param arrowWidths the minimum widths of some arrows, by id
  */
 export function packTimeline(
-  model: TimelineModel,
+  model: ArrowTimeline,
   requests: readonly LabelRequest[],
   lanes: LaneLayout,
   maxWidth: number,
@@ -118,7 +118,7 @@ export function packTimeline(
 }
 
 function getMinWaitWidths(
-  { waits = [], firstStep }: TimelineModel,
+  { waits = [], firstStep }: ArrowTimeline,
   packing: Packing,
 ): ReadonlyMap<TimelineWait, number> {
   const xOf = (step: number) => packing.xs.get(step) ?? 0;
@@ -163,7 +163,7 @@ interface StepContent {
 }
 
 function getStepContents(
-  model: TimelineModel,
+  model: ArrowTimeline,
   requests: readonly LabelRequest[],
   arrowWidths: ReadonlyMap<number, number>,
 ): StepContent[] {
@@ -211,7 +211,7 @@ function getStepContents(
  * step. For a broadcast, it is the step at which the first copy arrives, so that the broadcast's
  * arrows stay together.
  */
-function getRoomStep({ arrow, step }: LabelRequest, { arrows }: TimelineModel): number {
+function getRoomStep({ arrow, step }: LabelRequest, { arrows }: ArrowTimeline): number {
   const copies = arrows.filter(
     ({ sent, end, status, category }) =>
       sent.step === arrow?.sent.step &&

@@ -6,7 +6,7 @@
 import { sort } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { Moment, TimelineSpan } from '../../types/marks.ts';
-import type { TimelineModel, TimelineStory } from '../../types/timelineModel.ts';
+import type { ArrowTimeline, TimelineStory } from '../../types/timelineModel.ts';
 import { fitToPlan } from '../axis/fitToPlan.ts';
 import type { LayoutOptions } from '../axis/layoutOptions.ts';
 import type { LaneLayout } from '../geometry/geometry.ts';
@@ -58,7 +58,7 @@ const END_PADDING = 0.4;
 const MIN_PADDED_WIDTH = 27;
 
 export function fitStory(
-  whole: TimelineModel,
+  whole: ArrowTimeline,
   story: TimelineStory,
   lanes: LaneLayout,
   options: LayoutOptions,

@@ -8,7 +8,7 @@ import type { Box } from '#lib/geometry';
 import { getTitleTop } from '../../../panelSizes.ts';
 import { joinRows, type TimelineBand } from '../../types/bands.ts';
 import type { Label } from '../../types/marks.ts';
-import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { ArrowTimeline } from '../../types/timelineModel.ts';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry.ts';
 import type { StepScale } from '../labels/labelCandidates.ts';
 import { getLabelRequests, type LabelRequest } from '../labels/labelRequests.ts';
@@ -158,7 +158,7 @@ export const getResultClearances = (bands: readonly PlacedBand[]): readonly Box[
  */
 export function placeClosedLabels(
   closed: readonly FittedBand[],
-  model: TimelineModel,
+  model: ArrowTimeline,
   lanes: LaneLayout,
   xOf: StepScale,
   area: Obstacles,

@@ -10,7 +10,7 @@
 
 import { getTitleTop } from '../../../panelSizes.ts';
 import type { TimelineBand } from '../../types/bands.ts';
-import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { ArrowTimeline } from '../../types/timelineModel.ts';
 import type { LaneLayout } from '../geometry/geometry.ts';
 import type { Fit } from '../labels/fit.ts';
 import type { Extent } from '../phases/extents.ts';
@@ -31,7 +31,7 @@ const MAX_LEAD = 0.9;
 
 export function placeRounds(fit: ArrowsFit, lanes: LaneLayout, width: number): PlacedRounds {
   const { model, xOf, plannedArrows } = fit;
-  const plan: TimelineModel = (plannedArrows && model.plan) ?? model;
+  const plan: ArrowTimeline = (plannedArrows && model.plan) ?? model;
   const rounds = listRoundsInView(model);
   const latestStart = rounds.at(-1)?.band.firstStep ?? Infinity;
   const coming = listRoundsInView(plan).find(({ band }) => band.firstStep > latestStart);
@@ -76,7 +76,7 @@ export function placeRounds(fit: ArrowsFit, lanes: LaneLayout, width: number): P
  */
 function repeatsStar(
   { result, firstStep, lastStep }: TimelineBand,
-  { notes }: TimelineModel,
+  { notes }: ArrowTimeline,
 ): boolean {
   const stars = notes.filter(({ kinds, lines }) => kinds.includes('chosen') && lines.length > 0);
   return result.length === 1 && stars.some(({ at }) => at.step >= firstStep && at.step <= lastStep);

@@ -6,7 +6,7 @@
 import { max } from 'd3-array';
 import type { TimelineBand } from '../../types/bands.ts';
 import { getParts } from '../../types/marks.ts';
-import type { MinSpan, TimelineModel } from '../../types/timelineModel.ts';
+import type { ArrowTimeline, MinSpan } from '../../types/timelineModel.ts';
 import { getLabelWidth } from '../geometry/geometry.ts';
 import { getMoments } from '../geometry/window.ts';
 
@@ -26,7 +26,7 @@ const TEXT_PADDING = 1.2;
 const PHASE_WIDTH = 6;
 const DECISION_WIDTH = 2.4;
 
-export function listRoundsInView(model: TimelineModel): readonly RoundInView[] {
+export function listRoundsInView(model: ArrowTimeline): readonly RoundInView[] {
   const steps = getMoments(model).map(({ step }) => step);
   return (model.rounds ?? []).flatMap((band) => {
     const start = Math.max(band.firstStep, model.firstStep);
@@ -39,7 +39,7 @@ export function listRoundsInView(model: TimelineModel): readonly RoundInView[] {
   });
 }
 
-export function getTitleSpans(model: TimelineModel): readonly MinSpan[] {
+export function getTitleSpans(model: ArrowTimeline): readonly MinSpan[] {
   return listRoundsInView(model).flatMap(({ band, step, previousStep }, i, all) => {
     const gap = { from: previousStep, to: step, width: i > 0 ? ROUND_GAP : ROUND_GAP / 2 };
     const next = all[i + 1];
@@ -62,7 +62,7 @@ export function getTitleSpans(model: TimelineModel): readonly MinSpan[] {
  * Returns the minimum widths of the arrows in the Paxos phases on a slide. A request and its reply
  * each get half of the phase's width, so that they stay evenly spaced.
  */
-export function getPhaseSpans(model: TimelineModel): readonly MinSpan[] {
+export function getPhaseSpans(model: ArrowTimeline): readonly MinSpan[] {
   const { phases = [], arrows } = model;
   const lastStart = max(phases, ({ firstStep }) => firstStep) ?? Infinity;
   const forArrows = arrows.flatMap(({ id, category, status, sent, end }) => {
@@ -78,7 +78,7 @@ export function getPhaseSpans(model: TimelineModel): readonly MinSpan[] {
  * Returns the minimum distance between the first client's "waiting" note and the start of Phase 1
  * or 2, whichever comes first. The bracket that names the phase would otherwise cover the note.
  */
-function getWaitingSpans({ phases = [], notes, lanes }: TimelineModel): readonly MinSpan[] {
+function getWaitingSpans({ phases = [], notes, lanes }: ArrowTimeline): readonly MinSpan[] {
   const [first] = phases;
   const note = notes.find(({ lane, span }) => lane === lanes[0]?.id && span?.kind === 'calling');
   if (!first || !note) return [];

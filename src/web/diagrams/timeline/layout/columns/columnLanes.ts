@@ -30,7 +30,7 @@ interface Margins {
 export function createColumnLaneScale(
   lanes: readonly number[],
   height: number,
-  model: ColumnsModel | undefined,
+  model: ColumnsModel | null,
 ): ScaleBand<number> {
   const bar = BAR_HEIGHT + PANEL_GAP;
   const head = (model?.headingRows ?? 2) * LINE_HEIGHT + (model?.namesSlots ? bar : 0);

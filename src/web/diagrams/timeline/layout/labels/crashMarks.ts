@@ -1,5 +1,5 @@
 import { type Box, getBoxAround } from '#lib/geometry';
-import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { ArrowTimeline } from '../../types/timelineModel.ts';
 import type { LaneLayout } from '../geometry/geometry.ts';
 import type { StepScale } from './labelCandidates.ts';
 
@@ -11,7 +11,7 @@ const MARK_CORE = { width: 0.88, height: 0.58 };
 
 /** Returns the boxes of the timeline's crash icons, which no label may cover. */
 export const getCrashBoxes = (
-  { notes }: TimelineModel,
+  { notes }: ArrowTimeline,
   lanes: LaneLayout,
   xOf: StepScale,
 ): readonly Box[] =>

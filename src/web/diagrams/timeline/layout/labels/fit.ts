@@ -1,5 +1,5 @@
 import type { TimelineArrow } from '../../types/marks.ts';
-import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { ArrowTimeline } from '../../types/timelineModel.ts';
 import type { StepScale } from './labelCandidates.ts';
 import type { LabelForm, LabelRequest } from './labelRequests.ts';
 import type { PlacedLabel } from './placement.ts';
@@ -10,7 +10,7 @@ import type { PlacedLabel } from './placement.ts';
  */
 export interface Fit {
   /** The part of the model that is in view. */
-  readonly model: TimelineModel;
+  readonly model: ArrowTimeline;
   readonly requests: readonly LabelRequest[];
   /**
    * The labels for which space was reserved when the events were spread along the axis. Each has

@@ -1,4 +1,5 @@
 import { groups } from 'd3-array';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import { getParts, getText, type Label, type TimelineArrow } from '../../types/marks.ts';
 
 /** The maximum number of messages for different slots that can share one label. */
@@ -27,7 +28,7 @@ export function selectLabelledArrows(
         : Number(status !== 'delivered');
   // The copy that crosses most lanes has most room beside it, and leaves the first gap to a reply.
   const getReach = ({ from, to, status, focus, category }: TimelineArrow) =>
-    status === 'dropped' || focus === 'pointed' || ['prepare', 'accept'].includes(category)
+    status === 'dropped' || focus === 'pointed' || hasCategoryTrait(category, 'phaseRequest')
       ? Math.abs(to - from)
       : 0;
   // Of two copies with the same reach, the lower one also has room below its end.

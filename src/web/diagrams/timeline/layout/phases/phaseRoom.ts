@@ -5,7 +5,7 @@
 
 import { cross } from 'd3-array';
 import type { TimelinePhase } from '../../types/marks.ts';
-import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { ArrowTimeline } from '../../types/timelineModel.ts';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry.ts';
 import { getMoments } from '../geometry/window.ts';
 import type { LabelRequest } from '../labels/labelRequests.ts';
@@ -40,7 +40,7 @@ const MIN_GAP_FOR_EVEN_WIDTHS = 3;
 const HEADING_SHIFTS = [0.35, -0.6, 1, -1.5, 1.8];
 
 export function getPhaseRoom(
-  model: TimelineModel,
+  model: ArrowTimeline,
   lanes: LaneLayout,
   width: number,
   isNarrow: boolean,
@@ -77,7 +77,7 @@ export function getPhaseRoom(
  * replies to them.
  */
 function listFirstExchange(
-  { arrows }: TimelineModel,
+  { arrows }: ArrowTimeline,
   { broadcastIds, messageIds, firstStep }: TimelinePhase,
 ): readonly number[] {
   const arrivals = arrows.filter(({ id }) => broadcastIds.includes(id)).map(({ end }) => end.step);
@@ -91,7 +91,7 @@ function listFirstExchange(
 }
 
 function requestHeading(
-  { arrows }: TimelineModel,
+  { arrows }: ArrowTimeline,
   phase: TimelinePhase,
   lanes: LaneLayout,
 ): readonly LabelRequest[] {
@@ -119,7 +119,7 @@ function requestHeading(
  * chosen value.
  */
 function requestFixedMarks(
-  model: TimelineModel,
+  model: ArrowTimeline,
   phases: readonly TimelinePhase[],
   lanes: LaneLayout,
 ): readonly LabelRequest[] {

@@ -8,7 +8,7 @@
 import { max, min } from 'd3-array';
 import { type Box, clamp } from '#lib/geometry';
 import type { Label, TimelinePhase } from '../../types/marks.ts';
-import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { ArrowTimeline } from '../../types/timelineModel.ts';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry.ts';
 import type { StepScale } from '../labels/labelCandidates.ts';
 import type { Extent, PhaseExtent } from './extents.ts';
@@ -49,7 +49,7 @@ export const getPhaseName = ({ kind }: TimelinePhase): Label => [
  * phase 2. Returns an empty list if no such message is drawn.
  */
 function findLearning(
-  { arrows }: TimelineModel,
+  { arrows }: ArrowTimeline,
   last: PhaseExtent | undefined,
   xOf: StepScale,
 ): readonly Bracket[] {
@@ -73,7 +73,7 @@ function findLearning(
  * @param top the y position at which the round's title ends
  */
 export function placeBrackets(
-  round: TimelineModel,
+  round: ArrowTimeline,
   extents: readonly PhaseExtent[],
   { lanes, xOf, room, top }: { lanes: LaneLayout; xOf: StepScale; room: Extent; top: number },
 ): readonly PlacedBracket[] {

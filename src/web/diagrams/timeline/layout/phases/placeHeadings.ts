@@ -8,7 +8,7 @@
 
 import { cross, least, range, sum } from 'd3-array';
 import { type Box, boxesOverlap, clamp, segmentCrossesBox } from '#lib/geometry';
-import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { ArrowTimeline } from '../../types/timelineModel.ts';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from '../geometry/geometry.ts';
 import type { StepScale } from '../labels/labelCandidates.ts';
 import { getLabelRequests } from '../labels/labelRequests.ts';
@@ -37,7 +37,7 @@ interface Surroundings {
   readonly texts: readonly Box[];
   readonly isStrict: boolean;
   /** The arrows that are drawn now, which the finished round may lack. */
-  readonly drawn: TimelineModel['arrows'];
+  readonly drawn: ArrowTimeline['arrows'];
 }
 
 /** The greatest distance between a phase's heading and its lane, in em. */
@@ -81,7 +81,7 @@ export function listHeadingTops(lane: number, lanes: LaneLayout): readonly [numb
  * @param round the finished round if it is known, so that no heading has to move for a later arrow
  */
 export function placeHeadings(
-  round: TimelineModel,
+  round: ArrowTimeline,
   extents: readonly PhaseExtent[],
   { lanes, xOf, room, texts, drawn, isStrict }: Surroundings,
 ): readonly PlacedHeading[] {

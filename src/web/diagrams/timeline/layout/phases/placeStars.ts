@@ -1,6 +1,6 @@
 import type { Box, Point } from '#lib/geometry';
 import type { LabelPart } from '../../types/marks.ts';
-import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { ArrowTimeline } from '../../types/timelineModel.ts';
 import type { LaneLayout } from '../geometry/geometry.ts';
 import type { StepScale } from '../labels/labelCandidates.ts';
 import type { PlacedPhase } from './placePhases.ts';
@@ -13,7 +13,7 @@ export interface PlacedStar extends Point {
 }
 
 interface PlacedRound {
-  readonly model: TimelineModel;
+  readonly model: ArrowTimeline;
   readonly phases: readonly PlacedPhase[];
   readonly lanes: LaneLayout;
   readonly xOf: StepScale;

@@ -3,8 +3,8 @@ import { createRunTraceBuilder } from '#engine/history/runTrace';
 import { decodeScenario } from '#engine/scenario/format/index';
 import { createRun, type Snapshot } from '#engine/scenario/run';
 import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { TimelineSource } from '../selection/timelineSource.ts';
 import { buildTimelineModel } from './buildTimelineModel.ts';
-import type { TimelineSource } from './timelineSource.ts';
 
 /** The timeline of the whole run after each of its first events, with the snapshot there. */
 function* play(cluster: object, script: object[], events: number, waitsOf?: Set<number>) {

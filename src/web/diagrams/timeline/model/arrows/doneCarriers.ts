@@ -7,7 +7,7 @@ import { getLogProgress } from '#engine/snapshot/logMarkers';
 import { type CarriedDone, findCarriedDone } from '#engine/snapshot/minStanding';
 import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
-import type { TimelineSource } from './timelineSource.ts';
+import type { TimelineSource } from '../selection/timelineSource.ts';
 
 /**
  * The maximum number of earlier messages to search for Done values, by which servers report the

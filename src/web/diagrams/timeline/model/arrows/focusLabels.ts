@@ -7,6 +7,7 @@ import {
 } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import { isSameBallot } from '#protocols/shared/ballot';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import { NO_OP } from '#protocols/shared/value';
 import type { Label, TimelineArrow } from '../../types/marks.ts';
 import { omitParts } from '../../types/marks.ts';
@@ -62,7 +63,7 @@ export function getFocusLabel(
  */
 export function hasRivals(focus: Messages): boolean {
   const requests = focus.filter(({ message }) =>
-    ['prepare', 'accept'].includes(getMessageCategory(message)),
+    hasCategoryTrait(getMessageCategory(message), 'phaseRequest'),
   );
   return new Set(requests.map(({ from }) => from)).size > 1;
 }

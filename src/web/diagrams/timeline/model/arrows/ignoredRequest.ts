@@ -2,7 +2,7 @@ import { groups } from 'd3-array';
 import { getNotableKind } from '#engine/history/visibleChanges';
 import { isClerk } from '#protocols/api/clerkCalls';
 import type { TimelineArrow, TimelineNote } from '../../types/marks.ts';
-import type { TimelineSource } from './timelineSource.ts';
+import type { TimelineSource } from '../selection/timelineSource.ts';
 
 /**
  * Returns the label "ignored: not the leader" for a client's request that has reached only

@@ -5,7 +5,7 @@ import { getMainHarm } from '#engine/safety/mainViolation';
 import { renderPhrase } from '#protocols/shared/phrase';
 import { formatAddress } from '#simulator/address';
 import type { Moment, TimelineMarker } from '../../types/marks.ts';
-import type { TimelineSource } from './timelineSource.ts';
+import type { TimelineSource } from '../selection/timelineSource.ts';
 
 /**
  * Returns the timeline's violation markers. Once the run has a wrong outcome, such as two chosen

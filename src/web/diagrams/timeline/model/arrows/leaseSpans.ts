@@ -2,8 +2,8 @@ import type { Snapshot } from '#engine/scenario/run';
 import { getPresenter } from '#protocols/registry/presenters';
 import type { Address } from '#simulator/address';
 import type { Moment, TimelineSpan } from '../../types/marks.ts';
+import type { TimelineSource } from '../selection/timelineSource.ts';
 import { MAX_DESCRIBED_STEPS } from './timelineNotes.ts';
-import type { TimelineSource } from './timelineSource.ts';
 
 const LOOKS = {
   valid: { kind: 'lease', label: 'has the lease' },

@@ -10,8 +10,8 @@ import { isMessageAboutSlot } from '#protocols/registry/messages';
 import { describeMessage, getPresenter } from '#protocols/registry/presenters';
 import { type Micros, microsToMs } from '#simulator/time';
 import type { Moment, TimelineArrow, TimelineWait } from '../../types/marks.ts';
+import type { TimelineSource } from '../selection/timelineSource.ts';
 import type { LabelContext } from './labelParts.ts';
-import type { TimelineSource } from './timelineSource.ts';
 
 export type WaitFilter = (wait: TracedWait, kind: WaitKind, matters: boolean) => boolean;
 

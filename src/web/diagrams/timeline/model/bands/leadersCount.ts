@@ -4,7 +4,7 @@ import { type Ballot, formatBallot } from '#protocols/shared/ballot';
 import { formatServers } from '#protocols/shared/ruleText';
 import { type Address, formatAddress } from '#simulator/address';
 import type { Label, TallyDot, TimelinePhase } from '../../types/marks.ts';
-import type { TimelineSource } from '../arrows/timelineSource.ts';
+import type { TimelineSource } from '../selection/timelineSource.ts';
 
 /**
  * If a bug made the leader count a vote that was never cast, returns the phase with the votes as

@@ -4,6 +4,7 @@ import { type BallotPhase, listPhases } from '#engine/narration/facts/ballots/ph
 import { getMessageCategory } from '#protocols/registry/messages';
 import { getProtocol } from '#protocols/registry/protocols';
 import { formatBallot } from '#protocols/shared/ballot';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import { NO_OP } from '#protocols/shared/value';
 import type { Label, Tally, TimelineArrow, TimelinePhase } from '../../types/marks.ts';
 import { type ColumnSource, getChip } from '../columns/columnParts.ts';
@@ -29,7 +30,7 @@ export function getRoundPhases(
   resumedAt = 0,
 ): readonly TimelinePhase[] {
   const requests = arrows.filter(
-    ({ category, focus }) => focus !== 'past' && (category === 'prepare' || category === 'accept'),
+    ({ category, focus }) => focus !== 'past' && hasCategoryTrait(category, 'phaseRequest'),
   );
   const hasOneProposer = new Set(requests.map(({ from }) => from)).size === 1;
   if (!hasOneProposer) return [];

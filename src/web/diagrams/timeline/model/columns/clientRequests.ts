@@ -10,7 +10,7 @@ import { NO_OP } from '#protocols/shared/value';
 import { formatAddress } from '#simulator/address';
 import type { ClientRequest, Column, ColumnsModel } from '../../types/columns.ts';
 import type { Label, LabelPart } from '../../types/marks.ts';
-import type { TimelineSource } from '../arrows/timelineSource.ts';
+import type { TimelineSource } from '../selection/timelineSource.ts';
 import { isTurningPoint } from './turningPoints.ts';
 
 /**

@@ -39,8 +39,7 @@ export function checkLayouts(model, session) {
     layoutTimeline(model, PHONE_PLOT),
   ];
   for (const layout of layouts) {
-    if (model.hasOnlyColumns && model.columns?.columns.length > 0)
-      expect(layout.columns).not.toBeNull();
+    if (model.columns?.columns.length > 0) expect(layout.columns).not.toBeNull();
     if (!layout.columns) continue;
     const { columns, folds, bars, texts } = layout.columns;
     const marks = columns.flatMap((placed) => placed.marks);

@@ -11,9 +11,9 @@ import { getHighestSlot } from '#engine/snapshot/logCells';
 import { getProtocolLabels } from '#engine/snapshot/protocolLabels';
 import { formatAddress } from '#simulator/address';
 import type { ColumnsModel } from '../../types/columns.ts';
-import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { ColumnTimeline } from '../../types/timelineModel.ts';
 import { getLaneState } from '../arrows/laneState.ts';
-import type { TimelineSource } from '../arrows/timelineSource.ts';
+import type { TimelineSource } from '../selection/timelineSource.ts';
 import { buildBallotColumns } from './ballotColumns.ts';
 import type { BallotOptions } from './ballotContext.ts';
 import { markBrokenRule } from './brokenRules.ts';
@@ -42,7 +42,7 @@ export const toColumnSource = (source: TimelineSource): ColumnSource => ({
 export function buildInstancesTimeline(
   source: TimelineSource,
   options: Omit<InstanceOptions, 'minEntries'> = {},
-): TimelineModel {
+): ColumnTimeline {
   const minEntries = MAX_COLUMNS_IN_VIEW + (options.pannedBy ?? 0);
   return toTimeline(
     source,
@@ -76,7 +76,7 @@ export function buildBallotsTimeline(
   source: TimelineSource,
   slot: number,
   options: ContestOptions = {},
-): TimelineModel {
+): ColumnTimeline {
   // A single server sends no messages, so its ballots leave nothing to draw but their result.
   const isInOtherSlot = (event: SlotEvent): boolean => 'slot' in event && event.slot !== slot;
   const isDecidedAlone =
@@ -94,7 +94,7 @@ export function buildBallotsTimeline(
   const drawn = ownContest ?? (options.isWholeStory ? findOpenElections(seen, shownSlot) : null);
   const contest = addCitedElections(seen, shownSlot, drawn, options.citedIds ?? []);
   const namesSlot = options.isWholeStory || getHighestSlot(source.snapshot) > seen.terms.first;
-  if (!contest) return toTimeline(source, undefined);
+  if (!contest) return toTimeline(source, null);
   const columns = buildBallotColumns(seen, contest, { ...options, namesSlot });
   if (!options.isWholeStory) return toTimeline(source, columns);
   const whole = addMovedColumns(seen, contest, addPreemptions(seen, columns));
@@ -112,21 +112,16 @@ function goBackToDecision(source: TimelineSource, slot: number): TimelineSource 
 
 function toTimeline(
   { snapshot, eventIndex }: TimelineSource,
-  columns: ColumnsModel | undefined,
-): TimelineModel {
+  columns: ColumnsModel | null,
+): ColumnTimeline {
   return {
+    view: 'columns',
     lanes: snapshot.world.nodes.map(({ address }) => ({
       id: address,
       name: formatAddress(address),
       state: getLaneState(snapshot, address),
     })),
-    arrows: [],
-    notes: [],
-    spans: [],
-    markers: [],
-    firstStep: eventIndex + 1,
     currentStep: eventIndex,
     columns,
-    hasOnlyColumns: true,
   };
 }

@@ -15,7 +15,7 @@ import { type Ballot, compareBallots, formatBallot } from '#protocols/shared/bal
 import { formatAddress } from '#simulator/address';
 import type { Label, Tally } from '../../types/marks.ts';
 import { getValuePart } from '../arrows/labelParts.ts';
-import type { TimelineSource } from '../arrows/timelineSource.ts';
+import type { TimelineSource } from '../selection/timelineSource.ts';
 import { wasGivenUp } from './rejections.ts';
 
 // The *Messages* and *Ballots* views name and count a phase in the same way.

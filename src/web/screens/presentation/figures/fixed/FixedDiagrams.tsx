@@ -7,14 +7,14 @@ import type { LogGridModel } from '../../../../diagrams/log/types.ts';
 import { LogGrid } from '../../../../diagrams/log/view/LogGrid.tsx';
 import type { SharedRows } from '../../../../diagrams/rowScale.ts';
 import { TimelineWithLog } from '../../../../diagrams/TimelineWithLog.tsx';
-import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel.ts';
+import type { ArrowTimeline } from '../../../../diagrams/timeline/types/timelineModel.ts';
 import { Timeline } from '../../../../diagrams/timeline/view/Timeline.tsx';
 import '../../../../slides/slideLayout.css';
 import './fixedDiagrams.css';
 
 interface FixedDiagramsProps {
   readonly cluster?: ClusterModel;
-  readonly timeline?: TimelineModel;
+  readonly timeline?: ArrowTimeline;
   /**
    * The log to draw. If there is also a timeline, the log goes beside it, with each row lined up
    * with its server's line.
@@ -73,7 +73,7 @@ export function FixedDiagrams({
   );
 }
 
-const renderTimeline = (model: TimelineModel, rows?: SharedRows): ReactNode => (
+const renderTimeline = (model: ArrowTimeline, rows?: SharedRows): ReactNode => (
   <section className="slide-timeline" aria-label="Timeline">
     <Timeline
       model={model}

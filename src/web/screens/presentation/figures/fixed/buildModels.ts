@@ -20,7 +20,7 @@ import type {
   TimelineNote,
   Tone,
 } from '../../../../diagrams/timeline/types/marks.ts';
-import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel.ts';
+import type { ArrowTimeline } from '../../../../diagrams/timeline/types/timelineModel.ts';
 
 /** A line of text, as a list of plain strings and of values that are drawn as coloured chips. */
 type Words = readonly (string | LogValue)[];
@@ -167,7 +167,7 @@ const toMoment = (step: number): Moment => ({ step, time: step });
 export function buildTimeline(
   arrows: readonly FixedArrow[],
   notes: readonly FixedNote[],
-): TimelineModel {
+): ArrowTimeline {
   const toLabel = (words: Words, tone?: Tone): Label =>
     words.map((word) =>
       typeof word === 'string' ? { text: word, ...(tone && { tone }) } : { ...word, kind: 'value' },
@@ -195,6 +195,7 @@ export function buildTimeline(
   });
   const crashes = notes.filter(({ isCrash }) => isCrash);
   return {
+    view: 'arrows',
     lanes: [1, 2, 3].map((id) => ({
       id,
       name: formatAddress(id),

@@ -1,6 +1,6 @@
 import { CLERK_ADDRESS_BASE, formatAddress } from '#simulator/address';
 import type { LogGridModel, LogValue } from '../../../../diagrams/log/types.ts';
-import type { TimelineModel } from '../../../../diagrams/timeline/types/timelineModel.ts';
+import type { ArrowTimeline } from '../../../../diagrams/timeline/types/timelineModel.ts';
 import {
   applied,
   buildCluster,
@@ -39,7 +39,7 @@ const APPLIED = ARROWS.map(({ to, steps, words }) => ({
 
 const UNCOLOURED = buildTimeline(ARROWS, APPLIED);
 
-const CROSSED: TimelineModel = {
+const CROSSED: ArrowTimeline = {
   ...UNCOLOURED,
   // The two writes' arrows cross, so colour them by value to distinguish them.
   arrows: UNCOLOURED.arrows.map((arrow) => ({ ...arrow, value: arrow.lines[0]?.at(-1) })),
@@ -55,7 +55,7 @@ const CROSSED: TimelineModel = {
  * The figure's first step, which shows only the clients' requests. It is laid out like the finished
  * timeline, so the arrows do not move in the next step.
  */
-const REQUESTS: TimelineModel = {
+const REQUESTS: ArrowTimeline = {
   ...CROSSED,
   arrows: CROSSED.arrows.filter(({ category }) => category === 'request'),
   notes: [],

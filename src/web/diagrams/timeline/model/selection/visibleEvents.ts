@@ -11,6 +11,7 @@ import {
 } from '#engine/narration/facts/traceSelections';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { getMessageCategory } from '#protocols/registry/messages';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 
 /**
  * Returns the event that sends the `count`th message after `step` that passes the filter, or before
@@ -41,6 +42,16 @@ export function countMessages(
   const { messages } = select(trace, filter);
   return messages.countUpTo(lastStep) - messages.countUpTo(firstStep - 1);
 }
+
+/**
+ * How prominently a message is drawn in the timeline.
+ * - `pointed`: highlighted in bold, with a label that has priority.
+ * - `evidence`: its label has priority over all others.
+ * - `strong`: drawn normally.
+ * - `pale`: faint, without a label.
+ * - `absent`: not drawn.
+ */
+export type Emphasis = 'pointed' | 'evidence' | 'strong' | 'pale' | 'absent';
 
 export interface EventWindow {
   readonly lastStep: number;
@@ -130,6 +141,6 @@ export function findHiddenReplies(
     .filter((one) => {
       if (isClerk(one.from)) return filter.slot === null;
       const isReply = arrivals.get(one.sentEventIndex) === one.to;
-      return isReply && ['promise', 'accepted', 'reject'].includes(getMessageCategory(one.message));
+      return isReply && hasCategoryTrait(getMessageCategory(one.message), 'phaseReply');
     });
 }

@@ -6,8 +6,8 @@ import { hidesCalls, type SlideOptions } from '#engine/session/lesson/slideOptio
 import { getMessageSlot } from '#engine/snapshot/messageTitles';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { describeMessage } from '#protocols/registry/presenters';
-import type { TimelineSource } from '../../diagrams/timeline/model/arrows/timelineSource.ts';
-import type { Emphasis } from '../../diagrams/timeline/model/arrows/timelineStyle.ts';
+import type { TimelineSource } from './timelineSource.ts';
+import type { Emphasis } from './visibleEvents.ts';
 
 export interface TimelineSlide extends TimelineSource {
   readonly options: SlideOptions;

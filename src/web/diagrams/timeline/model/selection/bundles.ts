@@ -26,8 +26,8 @@ import { getProtocol } from '#protocols/registry/protocols';
 import { isSameBallot } from '#protocols/shared/ballot';
 import { nameMessageKind } from '#protocols/shared/numberMessages';
 import { pluralize } from '#protocols/shared/ruleText';
-import type { TimelineSource } from '../arrows/timelineSource.ts';
 import { isSentToAbsentServer } from './idleMessages.ts';
+import type { TimelineSource } from './timelineSource.ts';
 
 const isVote = ({ message }: TracedMessage): boolean => getMessageCategory(message) === 'accepted';
 

@@ -31,10 +31,10 @@ import {
 } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import { isSameBallot } from '#protocols/shared/ballot';
-import type { TimelineSource } from '../arrows/timelineSource.ts';
 import { listBundles, listRepeatedRounds } from './bundles.ts';
 import { isFirstReply, isIdle, isSpareCopy } from './idleMessages.ts';
 import { getHomeStep, listTouchedIds, type StoryMessages } from './storyMessages.ts';
+import type { TimelineSource } from './timelineSource.ts';
 
 export interface BandMessages {
   readonly drawn: readonly TracedMessage[];

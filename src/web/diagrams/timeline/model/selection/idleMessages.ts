@@ -6,7 +6,12 @@
  */
 
 import { least } from 'd3-array';
-import { getMessageFateAt, type RunTrace, type TracedMessage } from '#engine/history/runTrace';
+import {
+  getMessageFateAt,
+  type NotableEvent,
+  type RunTrace,
+  type TracedMessage,
+} from '#engine/history/runTrace';
 import { isPresent } from '#engine/history/slotTrace';
 import { getStanding, listBetween, sliceBetween } from '#engine/history/traceQueries';
 import { getCause } from '#engine/narration/facts/recentEvents';
@@ -18,7 +23,8 @@ import {
   getMessageSlots,
 } from '#protocols/registry/messages';
 import { isSameBallot } from '#protocols/shared/ballot';
-import type { TimelineSource } from '../arrows/timelineSource.ts';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
+import type { TimelineSource } from './timelineSource.ts';
 
 /**
  * How many messages before and after a given one are searched for other replies to the same
@@ -29,8 +35,7 @@ const SEARCHED_MESSAGES = 60;
  * The maximum number of later events to search for the round in which a replica's proposal is used.
  */
 const SEARCHED_EVENTS = 2000;
-const ANSWERS: readonly string[] = ['promise', 'accepted', 'reject'];
-const CHANGES: readonly string[] = ['decide', 'lead', 'stepDown'];
+const CHANGES: readonly NotableEvent['kind'][] = ['decide', 'lead', 'stepDown'];
 
 /**
  * Whether a message has no effect that is worth drawing, such as a heartbeat or a retry that
@@ -44,7 +49,7 @@ export function isIdle(source: TimelineSource, { id }: TracedMessage): boolean {
   if (!traced || traced.fate === 'dropped' || isHeld) return false;
   const { message } = traced;
   if (message.kind === 'reply') return !isFirstReply(source, traced);
-  if (ANSWERS.includes(getMessageCategory(message))) {
+  if (hasCategoryTrait(getMessageCategory(message), 'phaseReply')) {
     const request = getCause(source, traced.sentEventIndex);
     return request !== undefined && isPiledUp(source, request);
   }
@@ -61,7 +66,7 @@ function isPiledUp(source: TimelineSource, { id }: TracedMessage): boolean {
   const { messages } = source.futureTrace ?? source.trace;
   const retry = messages[id - 1];
   if (retry?.fate !== 'received' || !isRoutine(retry)) return false;
-  if (!['prepare', 'accept'].includes(getMessageCategory(retry.message))) return false;
+  if (!hasCategoryTrait(getMessageCategory(retry.message), 'phaseRequest')) return false;
   const { message, to, endedAt } = retry;
   return messages
     .slice(Math.max(0, id - SEARCHED_MESSAGES), id - 1)

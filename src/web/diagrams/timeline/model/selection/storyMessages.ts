@@ -3,7 +3,7 @@
  * need. They are computed once for the whole timeline.
  */
 
-import { group, groups } from 'd3-array';
+import { group } from 'd3-array';
 import { type Attempt, getAttemptAt } from '#engine/history/attemptTrace';
 import type { TracedMessage } from '#engine/history/runTrace';
 import {
@@ -19,9 +19,8 @@ import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import { getProtocol } from '#protocols/registry/protocols';
 import { type Ballot, formatBallot } from '#protocols/shared/ballot';
-import type { TimelineNote } from '../../types/marks.ts';
-import type { TimelineSource } from '../arrows/timelineSource.ts';
-import { createLaneNote } from './laneMarks.ts';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
+import type { TimelineSource } from './timelineSource.ts';
 
 export interface StoryMessages {
   /** All messages that were in flight during the rounds that the timeline shows. */
@@ -110,7 +109,7 @@ export function findStoryMessages(
 }
 
 const isOfRound = ({ message }: TracedMessage): boolean =>
-  ['prepare', 'promise', 'accept', 'accepted', 'reject'].includes(getMessageCategory(message));
+  hasCategoryTrait(getMessageCategory(message), 'phase');
 
 /**
  * Whether a message belongs to a loser of the election that starts a run. In PMMC, all leaders
@@ -154,24 +153,6 @@ function listCountedTries(
     .flatMap((own) => own.slice(1))
     .filter(({ ballot, slot }) => !inBands.has(getRoundKey(ballot, slot)));
 }
-
-/**
- * Returns a note such as "3 more tries" for each server whose repeated rounds in this section of
- * the timeline are counted instead of drawn.
- */
-export const noteCountedTries = (
-  source: TimelineSource,
-  { firstStep, lastStep }: Band,
-  { countedTries }: StoryMessages,
-): readonly TimelineNote[] =>
-  groups(
-    countedTries.filter(({ startedAt }) => firstStep <= startedAt && startedAt <= lastStep),
-    ({ server }) => server,
-  ).map(([server, own]) =>
-    createLaneNote(source, server, (own[0] as Attempt).startedAt, [
-      own.length === 1 ? '1 more try' : `${own.length} more tries`,
-    ]),
-  );
 
 /**
  * Finds, for each rejection, the prepare that made the rejecting acceptor promise the higher

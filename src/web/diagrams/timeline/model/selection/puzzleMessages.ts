@@ -6,13 +6,16 @@
 import type { TracedMessage } from '#engine/history/runTrace';
 import { countSent } from '#engine/history/traceQueries';
 import { getCause } from '#engine/narration/facts/recentEvents';
-import { concernsSlot, listMessagesSentAt } from '#engine/narration/facts/traceSelections';
+import {
+  concernsSlot,
+  listMessagesSentAt,
+  type TimelineFilter,
+} from '#engine/narration/facts/traceSelections';
 import { isClerk } from '#protocols/api/clerkCalls';
 import { getMessageCategory } from '#protocols/registry/messages';
 import type { MessageCategory } from '#protocols/shared/viewModels';
-import type { TimelineOptions } from './arrows/buildTimelineModel.ts';
-import type { TimelineSource } from './arrows/timelineSource.ts';
-import { getVisibleEvents } from './arrows/visibleEvents.ts';
+import type { TimelineSource } from './timelineSource.ts';
+import { type EventWindow, getVisibleEvents } from './visibleEvents.ts';
 
 /**
  * The kinds of message whose resends a puzzle always draws, even if they change nothing, because a
@@ -27,7 +30,7 @@ const ROUND_REQUESTS: readonly MessageCategory[] = ['prepare', 'accept'];
  */
 export function listPuzzleMessages(
   source: TimelineSource,
-  options: TimelineOptions,
+  options: EventWindow & { readonly filter: TimelineFilter; readonly pinned?: Iterable<number> },
 ): readonly number[] {
   const { trace, records } = source;
   const { filter, lastStep, pinned = [] } = options;
