@@ -5,9 +5,9 @@ import type { ArrowTimeline } from '../../diagrams/timeline/types/timelineModel.
 import type { PlannedTimeline } from './planTimeline.ts';
 
 /**
- * Returns the plan (the future timeline from which arrows take their positions), and holds it
- * steady while the user adds faults. A fault changes the run's future and therefore its plan.
- * Keeping the old plan until time advances leaves the arrows in place for a series of clicks.
+ * Returns the plan, and holds it steady while the user adds faults. A fault changes the run's
+ * future and therefore its plan. Keeping the old plan until time advances leaves the arrows in
+ * place for a series of clicks.
  */
 export function usePlanBeforeFaults({
   source,

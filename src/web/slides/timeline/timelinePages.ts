@@ -66,10 +66,7 @@ const MAX_ROUNDS = 2;
 
 const FORMS = ['inline', 'stacked'] as const;
 
-/**
- * One slide of a page (a group of consecutive slides that share one timeline layout), measured at a
- * given size.
- */
+/** One slide of a page, measured at a given size. */
 interface Member {
   /**
    * The slide's timeline from the start of the run, so that it can be cut wherever the shared
@@ -107,9 +104,8 @@ function getRun({ scenario, vocabulary }: TimelineSource, isPhone: boolean): Run
 }
 
 /**
- * Returns a function that lays out a slide's timeline with the positions of its page (a group of
- * consecutive slides that share one layout, so that arrows do not move). Returns undefined if the
- * run is between two slides.
+ * Returns a function that lays out a slide's timeline with the positions of its page. Returns
+ * undefined if the run is between two slides.
  * @param shown the slide's timeline inputs as they are on screen, which the editor may have changed
  */
 export function findPage(

@@ -41,8 +41,7 @@ export const loadRounds = () => import('../../diagrams/timeline/model/focusedTim
 
 /**
  * Handles clicks on a slide's timeline when it is drawn as columns. Clicking a column shows its
- * messages, and clicking a fold (a narrow column that replaces hidden ones) pans the view. Neither
- * changes the run.
+ * messages, and clicking a fold pans the view. Neither changes the run.
  */
 export function useSlideColumnClicks(
   source: TimelineSource,

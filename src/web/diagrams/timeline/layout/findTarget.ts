@@ -18,8 +18,8 @@ import type { ArrowLayout, TimelineLayout } from './layout.ts';
 const TIP_REACH = 0.9;
 
 /**
- * Returns the click target for the title of a band (the section of the timeline that shows one
- * round). Returns null for the band that is already open, because clicking it would go nowhere.
+ * Returns the click target for the title of a band. Returns null for the band that is already open,
+ * because clicking it would go nowhere.
  */
 export function getBandTarget({ band, isOpen }: PlacedBand): TimelineTarget | null {
   if (isOpen) return null;
@@ -109,14 +109,14 @@ function findGapOnLane(
   return isInMiddle ? { kind: 'lane', lane: lane.id, step } : null;
 }
 
-/** How close a tap has to be to a lane (a server's horizontal line) to hit it, in em. */
+/** How close a tap has to be to a lane to hit it, in em. */
 const TAP_ON_LANE = 0.45;
 const TAP_ON_CROSSING = 0.2;
 
 /**
- * Returns the lane (a server's horizontal line) that a finger has tapped directly, unless the tap
- * hit an arrow that passes through the lane. Lanes are tested separately for touch, because a tap's
- * hit radius is so large that some arrow or label would always win.
+ * Returns the lane that a finger has tapped directly, unless the tap hit an arrow that passes
+ * through the lane. Lanes are tested separately for touch, because a tap's hit radius is so large
+ * that some arrow or label would always win.
  */
 export function findTappedLane(layout: TimelineLayout, tap: Point): TimelineTarget | null {
   const lane = findLane(layout, { ...tap, reach: TAP_ON_LANE });

@@ -1,7 +1,7 @@
 /*
  * Fits the timeline's arrows into a given width. `packSteps.ts` computes how wide the arrows are
  * with a given set of labels. This file tries the following, in order, until the events in focus
- * (the recent ones that must stay visible) fit:
+ * fit:
  *
  * 1. inline labels      accept 1.S1 a=x
  * 2. stacked labels     the same text in two rows
@@ -50,8 +50,8 @@ interface Attempt extends Packing {
 interface Choice {
   readonly detail: Detail;
   /**
-   * The layout of only the events in focus (the recent ones that must stay visible), with labels as
-   * `detail` specifies. It is set only if that layout is known to fit.
+   * The layout of only the events in focus, with labels as `detail` specifies. It is set only if
+   * that layout is known to fit.
    */
   readonly focus?: Attempt | undefined;
 }
@@ -78,7 +78,7 @@ const MIN_LABELS = 3;
 const MAX_WIDENED = 1.08;
 /**
  * The factor by which the arrows may be squeezed together to fit. Beyond it, the timeline cuts off
- * even events that are in focus (meant to stay visible).
+ * even events that are in focus.
  */
 const MAX_SQUEEZE = 1.35;
 

@@ -18,21 +18,17 @@ import type { LayoutOptions } from './layoutOptions.ts';
 
 /**
  * The horizontal length, in em, of a message in flight or a running timer that is missing from the
- * plan (the timeline as it will look once the run has played on).
+ * plan.
  */
 const UNPLANNED_WIDTH = 3;
 
-/**
- * Caches the layouts of each plan (the timeline as it will look once the run has played on), keyed
- * by the available size.
- */
+/** Caches the layouts of each plan, keyed by the available size. */
 const FITS = new WeakMap<ArrowTimeline, Map<string, Fit>>();
 
 /**
- * Lays out the timeline with each event at the position that it has in the model's plan (the
- * timeline as it will look once the run has played on), so that arrows do not move as new ones
- * appear. If there is no plan, or it does not cover the current model, the model is laid out by
- * itself.
+ * Lays out the timeline with each event at the position that it has in the model's plan, so that
+ * arrows do not move as new ones appear. If there is no plan, or it does not cover the current
+ * model, the model is laid out by itself.
  */
 export function fitToPlan(
   whole: ArrowTimeline,

@@ -57,7 +57,7 @@ export interface Packing {
   readonly labels: readonly PlacedLabel[];
   /**
    * The labels that overlap an arrow, each with the arrow that it covers. Only a message's label is
-   * listed for covering a pale (unimportant) arrow.
+   * listed for covering a pale arrow.
    */
   readonly covering: readonly (Pick<PlacedLabel, 'request' | 'box'> & { covered: TimelineArrow })[];
   /** The x position of the last step. */
@@ -80,8 +80,8 @@ const MAX_WIDENINGS = 3;
 const WIDENING_SHARE = 0.5;
 
 /**
- * Gives each step (event) of the timeline an x position. The layout is repeated with more space if
- * a label overlaps an arrow, or if a longer timer would get a shorter bar than a shorter timer.
+ * Gives each step of the timeline an x position. The layout is repeated with more space if a label
+ * overlaps an arrow, or if a longer timer would get a shorter bar than a shorter timer.
  * @param maxWidth a layout wider than this is not widened further
  * @param mustFit a layout wider than this may be left unfinished
  * @param arrowWidths the minimum widths of some arrows, by id
@@ -138,7 +138,7 @@ function getMinWaitWidths(
   return minWidths;
 }
 
-/** The arrows and labels that have to be placed at one step (event) of the timeline. */
+/** The arrows and labels that have to be placed at one step of the timeline. */
 interface StepContent {
   readonly step: number;
   readonly ending: { readonly arrow: TimelineArrow; readonly minWidth: number }[];
@@ -149,8 +149,8 @@ interface StepContent {
    */
   readonly measured: LabelRequest[];
   /**
-   * The ids of the lanes (server or client rows) on which an arrow begins or ends, or a change of
-   * state is labelled, at this step.
+   * The ids of the lanes on which an arrow begins or ends, or a change of state is labelled, at
+   * this step.
    */
   readonly touched: number[];
   readonly gapShare: number;
@@ -251,8 +251,8 @@ interface PassOptions {
 }
 
 /**
- * Runs one layout pass, which puts each step (event) as far left as its labels allow. Anything
- * before the first step is at x = 0.
+ * Runs one layout pass, which puts each step as far left as its labels allow. Anything before the
+ * first step is at x = 0.
  */
 function packSteps(
   contents: readonly StepContent[],

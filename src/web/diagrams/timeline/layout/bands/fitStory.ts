@@ -1,6 +1,6 @@
 /*
- * Lays out the timeline's bands (its sections, one for each round) side by side on one axis. One
- * band is open (wide and fully labelled), and the others are closed (narrow).
+ * Lays out the timeline's bands side by side on one axis. One band is open, and the others are
+ * closed.
  */
 
 import { sort } from 'd3-array';
@@ -32,10 +32,7 @@ export interface StoryFit {
    */
   readonly fit: Omit<Fit, 'detail'>;
   readonly closed: readonly FittedBand[];
-  /**
-   * The x position of the left edge of the open band (the section of the timeline that shows one
-   * round in full), in em. `right` is its right edge.
-   */
+  /** The x position of the left edge of the open band, in em. `right` is its right edge. */
   readonly left: number;
   readonly right: number;
 }

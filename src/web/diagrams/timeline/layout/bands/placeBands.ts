@@ -1,6 +1,6 @@
 /*
- * Places the background, title and result of each band (a section of the timeline that shows one
- * round). It also places the few message labels of the closed (narrow) bands.
+ * Places the background, title and result of each band. It also places the few message labels of
+ * the closed bands.
  */
 
 import { cross, sort } from 'd3-array';
@@ -93,10 +93,7 @@ export function getPanelHeight(lanes: LaneLayout): number {
 
 const getResultY = (lanes: LaneLayout): number => getPhaseRows(lanes)?.tallyY ?? lanes.bottom;
 
-/**
- * Moves the title of a band (the section of the timeline that shows one round) from the centre to
- * the top left corner.
- */
+/** Moves the title of a band from the centre to the top left corner. */
 export function indentTitle(placed: PlacedBand): PlacedBand {
   const { ground, title } = placed;
   const x = Math.min(title.box.x, ground.x + Math.max(MIN_TITLE_INDENT, title.box.y));
@@ -153,8 +150,8 @@ export const getResultClearances = (bands: readonly PlacedBand[]): readonly Box[
   );
 
 /**
- * Places the labels of the closed bands (the rounds that are drawn narrow). A label stays in its
- * own band if it finds a clear position there, and may otherwise extend into a neighbouring band.
+ * Places the labels of the closed bands. A label stays in its own band if it finds a clear position
+ * there, and may otherwise extend into a neighbouring band.
  */
 export function placeClosedLabels(
   closed: readonly FittedBand[],
@@ -266,10 +263,7 @@ export const getBoxLeftOf = (x: number, { bottom }: LaneLayout): Box => ({
   height: bottom,
 });
 
-/**
- * Moves a band (the section of the timeline that shows one round) and its texts to the edges `x1`
- * and `x2`, for one frame of a sliding animation.
- */
+/** Moves a band and its texts to the edges `x1` and `x2`, for one frame of a sliding animation. */
 export function moveBand(placed: PlacedBand, x1: number, x2: number): PlacedBand {
   const { ground, title, result } = placed;
   const middleShift = (x1 + x2) / 2 - (ground.x + ground.width / 2);

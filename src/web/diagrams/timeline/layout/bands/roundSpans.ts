@@ -1,6 +1,6 @@
 /*
  * Computes the minimum widths that the rounds on a slide need for their texts. A round with only
- * pale (unimportant) arrows would otherwise be packed too narrowly for those texts.
+ * pale arrows would otherwise be packed too narrowly for those texts.
  */
 
 import { max } from 'd3-array';
@@ -13,8 +13,8 @@ import { getMoments } from '../geometry/window.ts';
 export interface RoundInView {
   readonly band: TimelineBand;
   /**
-   * The first step (event) of the round at which something is drawn. `previousStep` is the last
-   * such step before the round.
+   * The first step of the round at which something is drawn. `previousStep` is the last such step
+   * before the round.
    */
   readonly step: number;
   readonly previousStep: number;

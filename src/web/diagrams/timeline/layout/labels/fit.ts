@@ -5,8 +5,8 @@ import type { LabelForm, LabelRequest } from './labelRequests.ts';
 import type { PlacedLabel } from './placement.ts';
 
 /**
- * The horizontal layout of a timeline: the x position of each step (event), and the labels that it
- * has space for.
+ * The horizontal layout of a timeline: the x position of each step, and the labels that it has
+ * space for.
  */
 export interface Fit {
   /** The part of the model that is in view. */

@@ -1,7 +1,6 @@
 /*
- * Decides which messages are drawn in a band (a section of the timeline that shows one round). The
- * rule is the same for the expanded band and the collapsed ones. A band draws every message that
- * was in flight during it, except for these kinds:
+ * Decides which messages are drawn in a band. The rule is the same for the expanded band and the
+ * collapsed ones. A band draws every message that was in flight during it, except for these kinds:
  *
  * - Heartbeats, acknowledgements, retries and copies that had no effect (idleMessages.ts).
  * - Another round's prepares that a partition has stopped.
@@ -38,10 +37,7 @@ import type { TimelineSource } from './timelineSource.ts';
 
 export interface BandMessages {
   readonly drawn: readonly TracedMessage[];
-  /**
-   * The ids of the messages that the user or a script dropped, held or released in this band (the
-   * section of the timeline that shows one round).
-   */
+  /** The ids of the messages that the user or a script dropped, held or released in this band. */
   readonly touched: ReadonlySet<number>;
   /**
    * The label lines of each thick arrow, which represents many messages, by the id of the message
@@ -53,8 +49,7 @@ export interface BandMessages {
 const MAX_SEARCHED_EVENTS = 200;
 
 /**
- * Selects the messages to draw in a band (the section of the timeline that shows one round or
- * catch-up).
+ * Selects the messages to draw in a band.
  * @param isWanted whether to draw a message that would otherwise be omitted, such as a heartbeat
  *   that had no effect
  */
@@ -127,9 +122,8 @@ const listTriggers = ({ subject, others }: Band): readonly number[] =>
   [subject, ...others].flatMap((one) => (one.kind === 'attempt' ? one.attempt.triggerIds : []));
 
 /**
- * Whether a message is drawn prominently, and not pale, in a band (the section of the timeline that
- * shows one round). This is true for messages of the band's own round or of a rival ballot, and for
- * a client's new request.
+ * Whether a message is drawn prominently, and not pale, in a band. This is true for messages of the
+ * band's own round or of a rival ballot, and for a client's new request.
  */
 export function isStrong(source: TimelineSource, band: Band, traced: TracedMessage): boolean {
   if (isOfSubject(source, band, traced)) return true;
@@ -138,8 +132,8 @@ export function isStrong(source: TimelineSource, band: Band, traced: TracedMessa
 }
 
 /**
- * Whether a message belongs to the main subject of a band (a section of the timeline), which is the
- * round, election, request or catch-up that its title names.
+ * Whether a message belongs to the main subject of a band, which is the round, election, request or
+ * catch-up that its title names.
  */
 export function isOfSubject(source: TimelineSource, band: Band, traced: TracedMessage): boolean {
   const { subject } = band;
@@ -161,7 +155,7 @@ export function isOfSubject(source: TimelineSource, band: Band, traced: TracedMe
 
 /**
  * Whether a message is a prepare, an accept or a rejection of a ballot that competes with the round
- * or election in this band (section of the timeline).
+ * or election in this band.
  */
 export function isOfRival({ subject }: Band, { message, fate }: TracedMessage): boolean {
   const { category, ballot, coversAllSlots } = describeMessage(message);
@@ -174,8 +168,8 @@ export function isOfRival({ subject }: Band, { message, fate }: TracedMessage): 
 }
 
 /**
- * Returns the events in a band (a section of the timeline) at which a leader stepped down. A
- * candidate that gives up does not count.
+ * Returns the events in a band at which a leader stepped down. A candidate that gives up does not
+ * count.
  */
 export const listStepDowns = (source: TimelineSource, band: Band): readonly NotableEvent[] =>
   listBetween(source.trace.notables, band.firstStep, band.lastStep, MAX_SEARCHED_EVENTS).filter(
@@ -184,8 +178,8 @@ export const listStepDowns = (source: TimelineSource, band: Band): readonly Nota
   );
 
 /**
- * Caches the sorted slots that a server missed during each lag (a period in which it is behind),
- * because every message of a catch-up is looked up in them.
+ * Caches the sorted slots that a server missed during each lag, because every message of a catch-up
+ * is looked up in them.
  */
 const MISSED_SLOTS = new WeakMap<Lag, readonly number[]>();
 
@@ -204,8 +198,8 @@ function isOfCatchUp(band: Band, { from, to, message }: TracedMessage): boolean 
 }
 
 /**
- * Whether a message belongs to an attempt (one server's round or election). That covers its
- * broadcasts, its decision messages, and the replies that arrived in time to count.
+ * Whether a message belongs to an attempt. That covers its broadcasts, its decision messages, and
+ * the replies that arrived in time to count.
  */
 function isOfAttempt(attempt: Attempt, traced: TracedMessage): boolean {
   const { slot, server, proposedAt, succeededAt } = attempt;

@@ -1,6 +1,6 @@
 /*
- * Collects the facts about messages that all bands (the timeline's sections, one for each round)
- * need. They are computed once for the whole timeline.
+ * Collects the facts about messages that all bands need. They are computed once for the whole
+ * timeline.
  */
 
 import { group } from 'd3-array';
@@ -75,8 +75,8 @@ const getMessageKey = ({ message }: TracedMessage): string =>
   getRoundKey(describeMessage(message).ballot, getMessageSlot(message));
 
 /**
- * Lists the messages of these bands (the sections of the timeline, one for each round), and finds
- * those that are omitted and those that preempt a round.
+ * Lists the messages of these bands, and finds those that are omitted and those that preempt a
+ * round.
  */
 export function findStoryMessages(
   source: TimelineSource,

@@ -10,8 +10,8 @@ export interface TimelineSource extends Position {
   readonly records: BranchRecords;
   readonly vocabulary: VocabularyName;
   /**
-   * The run's trace (its index of messages and decisions) as it will be once the run becomes idle.
-   * It is set only if the run has been simulated ahead.
+   * The run's trace as it will be once the run becomes idle. It is set only if the run has been
+   * simulated ahead.
    */
   readonly futureTrace?: RunTrace;
 }
