@@ -20,6 +20,8 @@ export interface Forecast extends RunSource {
   readonly run: Run;
   /** The points at which *Next phase* pauses, from the latest request on. */
   readonly stops: readonly Stop[];
+  /** The event at which playback rests. A forecast for steps may end before or after it. */
+  readonly restsAt: number;
 }
 
 /**
@@ -179,6 +181,7 @@ function simulate(record: CurrentBranchReader, start: RunSource, use: ForecastUs
   const forecast = {
     run,
     stops,
+    restsAt: start.eventIndex + length,
     trace: trace.snapshot(),
     eventIndex: start.eventIndex + steps.length,
     snapshot: steps.at(-1)?.after ?? start.snapshot,

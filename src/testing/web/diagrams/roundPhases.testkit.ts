@@ -59,17 +59,18 @@ export function findFalseTallies({ snapshot }, slot, tallies) {
 
 function findOverlaps(layout) {
   const { tokens, labels } = placeTokens(layout, null);
+  const { phases = [], brackets = [], bands = [] } = layout;
   const texts = [
     ...labels.map(({ request, box }) => ({ name: getText(request.rows), box })),
     ...tokens.flatMap((token) =>
       token.chip ? { name: `token ${token.chip.text}`, box: getTokenBox(token, token.rest) } : [],
     ),
-    ...layout.phases.flatMap(({ phase, heading, tally }) => [
+    ...phases.flatMap(({ phase, heading, tally }) => [
       { name: `heading ${phase.key}`, box: heading },
       { name: `tally ${phase.key}`, box: tally },
     ]),
-    ...layout.brackets.map(({ name, box }) => ({ name: getText([name]), box })),
-    ...layout.bands
+    ...brackets.map(({ name, box }) => ({ name: getText([name]), box })),
+    ...bands
       .flatMap(({ title, result }) => [title, result ?? []].flat())
       .map(({ rows, box }) => ({ name: `band ${getText(rows)}`, box })),
     ...(layout.columns?.columns ?? [])
@@ -88,7 +89,7 @@ function findOverlaps(layout) {
  * Returns an error message for each misplaced heading of a broadcast. A heading must be nearer to
  * its sender's lane in the timeline than to any other, and near the start of its arrows.
  */
-function findStrayHeadings({ phases, arrows, lanes }) {
+function findStrayHeadings({ phases = [], arrows, lanes }) {
   return phases.flatMap(({ phase, heading }) => {
     const { x1, y1 } = arrows.find(({ arrow }) => phase.broadcastIds.includes(arrow.id));
     const nearestLane = least(lanes.ys, (y) => Math.abs(y - heading.y - heading.height / 2));

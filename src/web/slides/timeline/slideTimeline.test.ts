@@ -38,10 +38,10 @@ function draw(script, cluster = {}, question = null, leftAtEvent = null) {
   );
   return {
     model,
-    arrows: model.arrows.map(({ lines, to, status, focus }) =>
+    arrows: model.arrows?.map(({ lines, to, status, focus }) =>
       [getText(lines), `to ${to}`, status, focus].filter(Boolean).join(', '),
     ),
-    notes: model.notes.map(({ lines }) => getText(lines)),
+    notes: model.notes?.map(({ lines }) => getText(lines)),
     waits: model.waits?.map(({ label }) => label),
   };
 }

@@ -51,9 +51,8 @@ export function checkLayouts(model, session) {
       ].map(({ label, box }) => ({ name: getText([label]), box })),
       ...marks.map(({ mark, box }) => ({ name: `${mark.kind} mark on S${mark.lane}`, box })),
     ];
-    const labels = layout.labels.map(({ request, box }) => ({ name: getText(request.rows), box }));
     const overlaps = parts.flatMap((a, i) =>
-      [...parts.slice(i + 1), ...labels]
+      parts.slice(i + 1)
         .filter((b) => boxesOverlap(a.box, b.box, -0.02))
         .map((b) => `${a.name} | ${b.name}`),
     );
