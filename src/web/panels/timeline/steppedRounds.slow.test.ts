@@ -1,7 +1,11 @@
+import { range } from 'd3-array';
 import { expect, test } from 'vitest';
 import { countCalls } from '#testing/countCalls.testkit';
 import { LECTURE_RUNS } from '#testing/engine/lectureRuns.testkit';
+import { openRun } from '#testing/engine/narration/clicks.testkit';
+import { createFaults, createPicker } from '#testing/engine/randomFaults.testkit';
 import { playUnhealthyRun } from '#testing/engine/unhealthyRuns.testkit';
+import { sampleCases } from '#testing/lib/scale.testkit';
 import { openBranch } from '#testing/web/diagrams/drawViews.testkit';
 import { layOutSandboxTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sandboxPicture.testkit';
 
@@ -65,4 +69,35 @@ test('a seek simulates nothing ahead', async () => {
     expect(layOut().model.currentStep).toBe(40);
   };
   expect(await countCalls(seekAndLayOut, 'findStopsAhead', { mayBeZero: true })).toBe(0);
+});
+
+const isNamed = ({ labels, phases }, { id, sent }) =>
+  labels.some(({ request }) => request.arrow?.sent.step === sent.step) ||
+  phases.some(({ phase }) => phase.broadcastIds.includes(id));
+
+test.each(sampleCases(range(18)))('the message of a step has a label, seed %i', (seed) => {
+  const [protocol, peers] = [['basic', 'multi', 'pmmc'][seed % 3], seed % 2 ? 5 : 3];
+  const pick = createPicker(protocol, peers, seed);
+  const run = openRun({ protocol, peers });
+  run.session.choosePicture('messages');
+  const getWorld = () => run.state().snapshot.world;
+  const { drop, toggleServer, togglePartition, repair } = createFaults(getWorld, run.act, pick);
+  let count = 0;
+  for (const turn of range(6)) {
+    if (getWorld().clerks[0].state.value === 'idle' && pick(4) > 0) run.call(0, 'put', `${turn}`);
+    else pick([drop, drop, toggleServer, togglePartition, repair])();
+    run.session.playback.pause();
+    for (let steps = pick([3, 6, 14, 25]); steps > 0; steps--) {
+      run.session.playback.stepToChange();
+      const layout = layOutSandboxTimeline(run.session, PICTURE_BOXES['1280×720']);
+      const pointed = layout.model.arrows.filter(({ focus }) => focus === 'pointed');
+      count += pointed.length;
+      const unnamed = pointed.filter((arrow) => !isNamed(layout, arrow));
+      expect(
+        unnamed.map(({ name }) => name),
+        run.caption(),
+      ).toEqual([]);
+    }
+  }
+  expect(count).toBeGreaterThan(0);
 });

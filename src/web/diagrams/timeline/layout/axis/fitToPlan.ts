@@ -12,7 +12,7 @@ import type { ArrowTimeline } from '../../types/timelineModel.ts';
 import type { LaneLayout } from '../geometry/geometry.ts';
 import { cutBefore, getMoments } from '../geometry/window.ts';
 import type { Fit } from '../labels/fit.ts';
-import { getLabelRequests } from '../labels/labelRequests.ts';
+import { getLabelRequests, type LabelRequest } from '../labels/labelRequests.ts';
 import { fitToLabels, type Room } from './fitToLabels.ts';
 import type { LayoutOptions } from './layoutOptions.ts';
 
@@ -83,10 +83,11 @@ export function followPlan(whole: ArrowTimeline, plan: Fit, lanes: LaneLayout, w
   }
 
   const { form, omitted } = plan.detail;
+  // The plan does not know that the user will step to this message, and may have omitted its label.
+  const isSubject = ({ arrow }: LabelRequest): boolean =>
+    arrow?.isCited === true || (arrow?.focus === 'pointed' && model.story !== undefined);
   const requests = getLabelRequests(model, lanes, form).map((request) =>
-    omitted?.has(request.key) && !request.arrow?.isCited
-      ? { ...request, isOptional: true }
-      : request,
+    omitted?.has(request.key) && !isSubject(request) ? { ...request, isOptional: true } : request,
   );
   const reserved = plan.reserved.flatMap((label) => {
     const request = requests.find(({ key }) => key === label.request.key);

@@ -52,7 +52,8 @@ export function checkLayouts(model, session) {
       ...marks.map(({ mark, box }) => ({ name: `${mark.kind} mark on S${mark.lane}`, box })),
     ];
     const overlaps = parts.flatMap((a, i) =>
-      parts.slice(i + 1)
+      parts
+        .slice(i + 1)
         .filter((b) => boxesOverlap(a.box, b.box, -0.02))
         .map((b) => `${a.name} | ${b.name}`),
     );
