@@ -210,12 +210,20 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
     await playUntilCaption(user, says.appliedOnce({ value: 'a=x' }));
   });
 
-  await test.step('3. Keep sending until an entry is forgotten', async () => {
+  await test.step('3. Step back and forward', async () => {
+    const outcome = user.narration.filter({ hasText: says.appliedOnce({ value: 'a=x' }) });
+    await user.button('Previous phase').click();
+    await expect(outcome).toBeHidden();
+    await user.button('Next phase').click();
+    await user.playUntil(outcome);
+  });
+
+  await test.step('4. Keep sending until an entry is forgotten', async () => {
     await keepSending.click();
     await user.playUntil(user.cell(/^S3, instance 0, forgotten/));
   });
 
-  await test.step('4. Crash S3 by its name: Min stands still until it is restarted', async () => {
+  await test.step('5. Crash S3 by its name: Min stands still until it is restarted', async () => {
     await user.lane('S3').click();
     await user.playUntil(user.cell(/^S1, instance 5, decided/));
     const heldMin = await readMin();
@@ -225,13 +233,13 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
     await user.playUntil(user.cell(/^S1, instance 7, forgotten/));
   });
 
-  await test.step('5. Go back to an instance', async () => {
+  await test.step('6. Go back to an instance', async () => {
     await keepSending.click();
     await page.getByRole('columnheader', { name: /^Instance 7\b/ }).click();
     await playUntilCaption(user, says.wasChosen({ place: 'instance 7' }));
   });
 
-  await test.step('6. See the code that the acceptor ran', async () => {
+  await test.step('7. See the code that the acceptor ran', async () => {
     const inspector = user.panel('Inspector');
     const acceptor = inspector.getByRole('button', { name: 'Acceptor', exact: true });
     await user.button('Details').click();
@@ -244,19 +252,19 @@ test('the README’s first minute works as written', { tag: '@ci' }, async ({ pa
     await expect(user.panel('State machines')).toContainText('instance 7');
   });
 
-  await test.step('7. Make a hole', async () => {
+  await test.step('8. Make a hole', async () => {
     await user.button('Details').click();
     await user.button('Make a hole').click();
     await user.playUntil(user.cell(/^S2, instance 2, decided: no-op/));
   });
 
-  await test.step('8. Present the run', async () => {
+  await test.step('9. Present the run', async () => {
     await user.button('Present').click();
     await user.playUntil(user.button('Next'));
     await expect(user.lane('S1', 'restart')).toBeVisible();
   });
 
-  await test.step('9. Solve the first puzzle', async () => {
+  await test.step('10. Solve the first puzzle', async () => {
     const puzzle = user.panel('Puzzle');
     await user.button('Exit').click();
     await page.getByRole('link', { name: 'Try to break it' }).click();

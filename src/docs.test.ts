@@ -4,11 +4,13 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { getClusterProperties, SAFETY_PROPERTIES } from '#engine/safety/properties/all';
 import { getAvailableBugs } from '#engine/scenario/bugCatalogue';
+import { getBugLessonId } from '#engine/scenario/bugLesson';
 import { COURSE_LESSONS, COURSE_PARTS } from '#engine/scenario/course/course';
 import { PUZZLES } from '#engine/scenario/course/puzzles';
 import { decodeScenario } from '#engine/scenario/format/index';
 import { SCRIPT_VERBS } from '#engine/scenario/format/stepSchemas';
 import { runToVerdict } from '#engine/scenario/verdict';
+import { getExperiments } from '#engine/session/experiments/experiments';
 import { BASIC_RULE_DESCRIPTIONS } from '#protocols/basic/ruleDescriptions';
 import { MULTI_RULE_DESCRIPTIONS } from '#protocols/multi/ruleDescriptions';
 import { PMMC_RULE_DESCRIPTIONS } from '#protocols/pmmc/ruleDescriptions';
@@ -75,19 +77,27 @@ describe('docs/rules.md', () => {
     ['Bugs in basic Paxos and its key/value service', 'basic'],
     ['Bugs in Multi-Paxos and its key/value service', 'multi'],
     ['Bugs in PMMC', 'pmmc'],
-  ] as const)('lists the bugs with what they violate and their aliases: %s', (heading, of) => {
-    const listed = tableUnder(page, heading).map(([name, , breaks]) => [name, breaks]);
-    const known = getAvailableBugs({ protocol: of, clerks: 1 });
-    expect(listed).toEqual(
-      known.map(({ id, breaks, alsoKnownAs }) => [
-        withAliases(
-          id,
-          alsoKnownAs.filter((alias) => !NUMBERED_ALIAS.test(alias)),
-        ),
-        breaks ?? '',
-      ]),
-    );
-  });
+  ] as const)(
+    'lists the bugs with their aliases, lessons and what they violate: %s',
+    (heading, of) => {
+      const listed = tableUnder(page, heading).map(([name, wrong = '', breaks]) => [
+        name,
+        scenariosOf(wrong),
+        breaks,
+      ]);
+      const known = getAvailableBugs({ protocol: of, clerks: 1 });
+      expect(listed).toEqual(
+        known.map(({ id, breaks, alsoKnownAs }) => [
+          withAliases(
+            id,
+            alsoKnownAs.filter((alias) => !NUMBERED_ALIAS.test(alias)),
+          ),
+          [getBugLessonId(of, id)],
+          breaks ?? '',
+        ]),
+      );
+    },
+  );
 });
 
 describe('docs/scenarios.md', () => {
@@ -114,22 +124,37 @@ describe('docs/course-topics.md', () => {
     const rows = tableUnder(page, title);
     expect(rows).not.toEqual([]);
     for (const [topic, ...cells] of rows) {
-      const [numbers = '', ids = ''] = cells.slice(-2);
-      const lessons = numbers.split(', ').map((number) => COURSE_LESSONS[Number(number) - 1]);
+      const [numbers = '', scenarios = ''] = cells.slice(-2);
+      const lessons = COURSE_LESSONS.filter(({ id }) => scenariosOf(numbers).includes(id));
+      expect(numbers).toBe(lessons.map(({ number, id }) => toLink(number, id)).join(', '));
+      const ids = scenariosOf(scenarios);
+      expect(scenarios).toBe(ids.map((id) => toLink(readScenario(id).title, id)).join('; '));
       const reachable = lessons.flatMap((lesson) => [...lesson.scenarios, ...lesson.related]);
-      expect(reachable, topic).toEqual(expect.arrayContaining(ids.split(', ')));
+      expect(reachable, topic).toEqual(expect.arrayContaining(ids));
     }
+  });
+
+  test('links to the current playlist of each part', () => {
+    const playlists = linksOf('docs/course-topics.md').filter((path) => path.includes('playlists'));
+    expect(playlists).toEqual(COURSE_PARTS.map((it) => `public/playlists/${it.playlist}.json`));
   });
 });
 
 test('docs/puzzles.md lists each puzzle with its title, par and lesson', () => {
   const listed = tableUnder(read('docs/puzzles.md'), 'The puzzles');
-  expect(listed.map(([, title, id, , par, lesson]) => [title, id, par, lesson])).toEqual(
+  expect(listed.map(([, puzzle, , par, lesson]) => [puzzle, par, lesson])).toEqual(
     PUZZLES.map(({ id, lesson }) => {
-      const { title, challenge } = JSON.parse(read(`public/scenarios/${id}.json`));
-      return [title, id, String(challenge.par ?? 'impossible'), String(lesson.number)];
+      const { title, challenge } = readScenario(id);
+      const par = String(challenge.par ?? 'impossible');
+      return [toLink(title, id), par, toLink(lesson.number, COURSE_LESSONS[lesson.number - 1].id)];
     }),
   );
+});
+
+test('docs/sandbox.md lists every experiment', () => {
+  const listed = tableUnder(read('docs/sandbox.md'), 'Running an experiment');
+  const titles = PROTOCOL_NAMES.flatMap(getExperiments).map(({ title }) => title);
+  expect(new Set(listed.map(([link = '']) => link.split('*')[1]))).toEqual(new Set(titles));
 });
 
 describe('the manual', () => {
@@ -139,7 +164,7 @@ describe('the manual', () => {
   });
 
   test.each(pages)('%s links only to headings that exist', (page) => {
-    const links = [...read(page).matchAll(/\]\(([\w./-]*)#([^)\s]+)\)/g)];
+    const links = [...read(page).matchAll(/\]\(((?:[\w./-]*\.md)?)#([^)\s]+)\)/g)];
     const broken = links.filter(([, file = '', anchor = '']) => {
       const target = file === '' ? page : posix.join(posix.dirname(page), file);
       return !anchorsOf(target).includes(anchor);
@@ -176,6 +201,20 @@ function inDocs(name: string): string {
 
 function read(page: string): string {
   return readFileSync(join(ROOT, page), 'utf8');
+}
+
+function readScenario(id: string) {
+  return JSON.parse(read(`public/scenarios/${id}.json`));
+}
+
+/** A link from a page in `docs` to a bundled scenario. */
+function toLink(text: string | number, id: string): string {
+  return `[${text}](../public/scenarios/${id}.json)`;
+}
+
+/** The ids of the bundled scenarios that a text links to. */
+function scenariosOf(text: string): string[] {
+  return [...text.matchAll(/public\/scenarios\/([\w/-]+)\.json/g)].map(([, id = '']) => id);
 }
 
 /** The cells of the first table under a heading, without the header row or backticks. */
