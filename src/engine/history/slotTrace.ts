@@ -16,6 +16,7 @@ import type { NotableKind } from '#protocols/shared/presenter';
 import type { Value } from '#protocols/shared/value';
 import type { ServerStatus } from '#protocols/shared/viewModels';
 import type { Address } from '#simulator/address';
+import { type EventTypeWith, hasTrait } from '#simulator/eventTraits';
 import { isLinkCut } from '#simulator/links';
 import type { CutLink } from '#simulator/world';
 import type { EventStep, Snapshot } from '../scenario/run.ts';
@@ -66,7 +67,7 @@ export interface DecisionEvent extends BaseEvent {
 }
 
 export interface StatusEvent extends BaseEvent {
-  readonly kind: 'crash' | 'restart' | 'pause' | 'resume' | 'lead';
+  readonly kind: EventTypeWith<'server'> | 'lead';
   readonly server: Address;
   /** Whether the server restarted with an empty disk. */
   readonly hasLostDisk?: boolean;
@@ -94,10 +95,7 @@ export interface ClusterStanding {
   readonly servers: readonly ServerStanding[];
   /** The number of slots that at least one server has decided. */
   readonly decidedCount: number;
-  /**
-   * The highest Min of any server. A server's Min is the slot below which it has garbage-collected
-   * its log.
-   */
+  /** The highest Min of any server. */
   readonly min: number;
   /**
    * The servers that hold up garbage collection of the log because they are, or were, down or cut
@@ -120,10 +118,7 @@ export interface ServerStanding {
   readonly holes: readonly [first: number, last: number] | null;
 }
 
-/**
- * One step of a run, with the kinds of notable event (such as `decide` or `lead`) that occurred in
- * it.
- */
+/** One step of a run, with the kinds of notable event that occurred in it. */
 export interface MarkedStep extends EventStep {
   readonly eventIndex: number;
   readonly notables: readonly NotableKind[];
@@ -132,8 +127,6 @@ export interface MarkedStep extends EventStep {
 
 type WithoutBase<T> = T extends BaseEvent ? Omit<T, keyof BaseEvent> : never;
 export type Happening = WithoutBase<SlotEvent>;
-
-const STATUS_KINDS = ['crash', 'restart', 'pause', 'resume'] as const;
 
 export const isPresent = ({ status, isCutOff }: ServerStanding): boolean =>
   status === 'up' && !isCutOff;
@@ -150,8 +143,7 @@ export function createFirstSlotEvent(initial: Snapshot): SlotEvent {
 }
 
 /**
- * Returns the slot events (proposals, decisions, faults and leader changes) that a step adds to the
- * trace. For most steps the list is empty.
+ * Returns the slot events that a step adds to the trace. For most steps the list is empty.
  * @param previous the summary of the cluster before the step
  */
 export function findSlotEvents(
@@ -179,9 +171,8 @@ export function findSlotEvents(
   const replacedCuts = event.type === 'partition' ? listMendedLinks(step) : [];
   if (changesNetwork)
     happenings.push({ kind: 'network', ...(replacedCuts.length > 0 && { replacedCuts }) });
-  const status = STATUS_KINDS.find((kind) => kind === event.type);
-  if (status && 'node' in event)
-    happenings.push({ kind: status, server: event.node, hasLostDisk: hasLostDisk(step) });
+  if (hasTrait(event, 'server'))
+    happenings.push({ kind: event.type, server: event.node, hasLostDisk: hasLostDisk(step) });
   const actor = outcome.node ?? 0;
   const isNewLeader = servers[actor - 1]?.isLeader && !previous.servers[actor - 1]?.isLeader;
   if (isNewLeader) happenings.push({ kind: 'lead', server: actor });
