@@ -49,8 +49,8 @@ export function withRounds(model: ArrowTimeline, slide: TimelineSlide): ArrowTim
 }
 
 /**
- * Marks the timeline's section for one Paxos round as still running if the round has a message in
- * flight. A script may deliver that message at any time, so the round has not failed yet.
+ * Marks a round's band as still running if the round has a message in flight. A script may deliver
+ * that message at any time, so the round has not failed yet.
  */
 function markIfRunning(band: Band, { snapshot }: TimelineSlide): Band {
   const { subject } = band;
@@ -104,7 +104,7 @@ function listPhases(
 /**
  * Returns a ★ annotation for the vote that completes an accept phase's majority, even if the slide
  * does not highlight that vote. The annotation has no text, so it appears only together with the
- * phase's vote count.
+ * phase's tally.
  */
 function markChoosingVote(
   { kind, tally }: TimelinePhase,
@@ -118,9 +118,9 @@ function markChoosingVote(
 }
 
 /**
- * Whether to hide a prepare phase's vote count because replies are still in flight. A caption
- * counts a promise when it is made, but the count includes it only when it arrives, so the two
- * would disagree.
+ * Whether to hide a prepare phase's tally because replies are still in flight. A caption counts a
+ * promise when it is made, but the count includes it only when it arrives, so the two would
+ * disagree.
  */
 const awaitsPromise = (
   { tally, messageIds }: TimelinePhase,

@@ -234,8 +234,8 @@ function findSendBeforeCrash(
 }
 
 /**
- * Returns the phase headings and vote counts for the latest slot in the timeline. There are none if
- * the slide hides what is chosen, because a vote count would give that away.
+ * Returns the phase headings and tallies for the latest slot in the timeline. There are none if the
+ * slide hides what is chosen, because a tally would give that away.
  */
 function getSlidePhases(slide: TimelineSlide, { arrows }: ArrowTimeline): ArrowTimeline['phases'] {
   const latest = arrows.findLast(

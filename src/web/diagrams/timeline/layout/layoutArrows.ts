@@ -62,8 +62,8 @@ const DOT_ROOM = 0.5;
 const PHONE_WIDTH = 28;
 const SMALL_PLOT = { width: 36, gap: 3 };
 /**
- * The height, in em, added above the lanes for a round's phase brackets and below them for its vote
- * counts. It is added only if the lanes stay at least `minGap` apart.
+ * The height, in em, added above the lanes for a round's phase brackets and below them for its
+ * tallies. It is added only if the lanes stay at least `minGap` apart.
  */
 const ROUND_ROOM = { above: 2.3, below: 1.7, minGap: 4.2 };
 

@@ -19,8 +19,7 @@ import './waitingMessages.css';
 
 /**
  * The buttons with which the user delivers or drops waiting messages in *Be the network*. They are
- * overlaid on the messages' boxes in the *Ballots* view, and on collapsed columns that hide such
- * boxes.
+ * overlaid on the messages' boxes in the *Ballots* view, and on folds that hide such boxes.
  */
 export function WaitingMessages({ drawing }: { readonly drawing: TimelineDrawing }): ReactNode {
   const { layout, fontSize, nameWidth } = drawing;

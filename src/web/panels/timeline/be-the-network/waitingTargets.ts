@@ -39,13 +39,13 @@ export interface WaitingFold {
 }
 
 /**
- * The height, in em, of the ★ at the bottom of collapsed columns in which a value was chosen. Their
- * button leaves this space uncovered.
+ * The height, in em, of the ★ at the bottom of a fold in which a value was chosen. Its button
+ * leaves this space uncovered.
  */
 const STAR_ROOM = 2.4;
 /**
- * The minimum width, in em, at which the button on collapsed columns has horizontal text. In a
- * narrower button, the text is rotated to read upwards.
+ * The minimum width, in em, at which a fold's button has horizontal text. In a narrower button, the
+ * text is rotated to read upwards.
  */
 const MIN_WIDTH_FOR_WORDS = 4.5;
 

@@ -1,7 +1,6 @@
 /*
  * Keeps arrows still while a run plays. Fitting each frame by itself would move all arrows whenever
- * one is added. So the plan, which is the picture that the run will grow into, is fitted once, and
- * each frame takes its positions from it:
+ * one is added. So the plan is fitted once, and each frame takes its positions from it:
  *
  *   plan     request   prepare   promise   accept   accepted
  *   frame    request   prepare   promise
@@ -53,10 +52,7 @@ function hasPlacesFor({ model: plan }: Fit, { currentStep, arrows }: ArrowTimeli
   );
 }
 
-/**
- * Lays out the timeline with each event at the position that it has in `plan`, the layout of the
- * timeline as it will look once the run has played on.
- */
+/** Lays out the timeline with each event at the position that it has in the plan's layout. */
 export function followPlan(whole: ArrowTimeline, plan: Fit, lanes: LaneLayout, width: number): Fit {
   const steps = getMoments(plan.model).map(({ step }) => step);
   const model = cutBefore(whole, Math.max(whole.firstStep, plan.model.firstStep));

@@ -28,7 +28,7 @@ export interface FittedBand extends PackedBand {
 export interface StoryFit {
   /**
    * The layout of the arrows. Its model covers every round in view, but it has labels only for the
-   * round that is drawn in full.
+   * open band.
    */
   readonly fit: Omit<Fit, 'detail'>;
   readonly closed: readonly FittedBand[];
@@ -44,13 +44,11 @@ export interface StoryFit {
  */
 const EDGE_STEP = 0.25;
 /**
- * The width, in em, reserved at the left of the fully drawn round for the markers of faults that
- * happened before its first visible arrow.
+ * The width, in em, reserved at the left of the open band for the markers of faults that happened
+ * before its first visible arrow.
  */
 const MARK_WIDTH = 1.5;
-/**
- * The padding at the right of the fully drawn round, in em. It keeps the last label off the edge.
- */
+/** The padding at the right of the open band, in em. It keeps the last label off the edge. */
 const END_PADDING = 0.4;
 const MIN_PADDED_WIDTH = 27;
 

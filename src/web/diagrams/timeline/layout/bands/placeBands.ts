@@ -39,7 +39,7 @@ export interface PlacedBand {
   readonly title: PlacedText;
   /**
    * The outcome written under the round, such as "★ chosen". It is null if the round has no outcome
-   * yet, or if the vote counts already show it.
+   * yet, or if the tallies already show it.
    */
   readonly result: PlacedText | null;
 }
@@ -48,8 +48,8 @@ export const TEXT_MARGIN = 0.2;
 export const TITLE_ROW = LINE_HEIGHT + TEXT_MARGIN;
 const MIN_TITLE_INDENT = 0.45;
 /**
- * The space kept free above the outcome of a collapsed round, in em, so that a label there is not
- * read as the outcome's first line.
+ * The space kept free above the outcome of a closed band, in em, so that a label there is not read
+ * as the outcome's first line.
  */
 const RESULT_CLEARANCE = 0.3;
 const CROSS_SIZE = 0.6;
@@ -139,8 +139,8 @@ export function placeBand(
 }
 
 /**
- * Returns a box above the outcome of each collapsed round. Labels avoid these boxes, so that they
- * are not read as the outcome's first line.
+ * Returns a box above the outcome of each closed band. Labels avoid these boxes, so that they are
+ * not read as the outcome's first line.
  */
 export const getResultClearances = (bands: readonly PlacedBand[]): readonly Box[] =>
   bands.flatMap(({ isOpen, result }) =>

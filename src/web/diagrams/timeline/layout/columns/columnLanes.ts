@@ -23,8 +23,8 @@ interface Margins {
 
 /**
  * Positions the lanes of a column view (*Ballots* or *Instances*) that has no log beside it to
- * share its rows with. As the height shrinks, it first gives up padding, then the vote counts and
- * the legend, then the headings' extra rows, and last the row that tracks Min.
+ * share its rows with. As the height shrinks, it first gives up padding, then the tallies and the
+ * legend, then the headings' extra rows, and last the row that tracks Min.
  */
 export function createColumnLaneScale(
   lanes: readonly number[],

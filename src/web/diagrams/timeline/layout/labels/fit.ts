@@ -19,10 +19,7 @@ export interface Fit {
   readonly reserved: readonly PlacedLabel[];
   readonly xOf: StepScale;
   readonly detail: Detail;
-  /**
-   * If the positions were taken from the timeline as it will look once the run has played on, this
-   * holds the arrows of that later timeline.
-   */
+  /** The plan's arrows, if the positions were taken from a plan. */
   readonly plannedArrows?: readonly TimelineArrow[];
 }
 

@@ -23,7 +23,10 @@ interface PhaseRoom {
   listPackedLabels(requests: readonly LabelRequest[]): readonly LabelRequest[];
 }
 
-/** The range of widths for a phase's broadcast or reply, in em. The two together must fit the phase's name and vote count. */
+/**
+ * The range of widths for a phase's broadcast or reply, in em. The two together must fit the
+ * phase's name and tally.
+ */
 const ARROW_WIDTH = { least: 2.6, most: 4.6 };
 /**
  * The combined width of a round's client request, decision and reply, as a multiple of the width of

@@ -33,7 +33,7 @@ interface Surroundings {
   readonly lanes: LaneLayout;
   readonly xOf: StepScale;
   readonly room: Extent;
-  /** The boxes of the texts to avoid: the round's title, its brackets and its vote counts. */
+  /** The boxes of the texts to avoid: the round's title, its brackets and its tallies. */
   readonly texts: readonly Box[];
   readonly isStrict: boolean;
   /** The arrows that are drawn now, which the finished round may lack. */

@@ -165,7 +165,7 @@ const isBackingOff = (
 ): boolean => kind === 'backoff' && backsOff(records.snapshotAt(wait.setEventIndex) ?? snapshot);
 
 /**
- * Returns "backed off" or "timed out" for the timer that fired at this event. Collapsed rounds show
+ * Returns "backed off" or "timed out" for the timer that fired at this event. Closed bands show
  * this text, which matches the label that the timer's bar has when the round is expanded.
  */
 export function describeExpiry(source: TimelineSource, step: number): string {

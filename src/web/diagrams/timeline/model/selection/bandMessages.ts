@@ -1,6 +1,6 @@
 /*
- * Decides which messages are drawn in a band. The rule is the same for the expanded band and the
- * collapsed ones. A band draws every message that was in flight during it, except for these kinds:
+ * Decides which messages are drawn in a band. The rule is the same for the open band and the closed
+ * ones. A band draws every message that was in flight during it, except for these kinds:
  *
  * - Heartbeats, acknowledgements, retries and copies that had no effect (idleMessages.ts).
  * - Another round's prepares that a partition has stopped.
@@ -114,10 +114,7 @@ export function selectBandMessages(
   return { drawn: [...drawn].sort((a, b) => a.id - b.id), touched, bundles };
 }
 
-/**
- * Returns the ids of the client requests and proposals that started the rounds in this section of
- * the timeline.
- */
+/** Returns the ids of the client requests and proposals that started the rounds in this band. */
 const listTriggers = ({ subject, others }: Band): readonly number[] =>
   [subject, ...others].flatMap((one) => (one.kind === 'attempt' ? one.attempt.triggerIds : []));
 
@@ -184,8 +181,8 @@ export const listStepDowns = (source: TimelineSource, band: Band): readonly Nota
 const MISSED_SLOTS = new WeakMap<Lag, readonly number[]>();
 
 /**
- * Whether a message goes to or from a server that is catching up in this section of the timeline,
- * and is about a slot that the server missed.
+ * Whether a message goes to or from a server that is catching up in this band, and is about a slot
+ * that the server missed.
  */
 function isOfCatchUp(band: Band, { from, to, message }: TracedMessage): boolean {
   const slots = getMessageSlots(message);

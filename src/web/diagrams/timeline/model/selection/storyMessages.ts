@@ -50,8 +50,8 @@ export const MAX_SEARCHED_MESSAGES = 3000;
 const MAX_EXPLAINED_MESSAGES = 400;
 
 /**
- * Returns the step that decides in which round's section of the timeline a message is drawn. It is
- * the last step at which the message was in flight, because its arrival may begin the next round.
+ * Returns the step that decides in which band a message is drawn. It is the last step at which the
+ * message was in flight, because its arrival may begin the next round.
  */
 export const getHomeStep = (
   { sentEventIndex, endEventIndex }: TracedMessage,
