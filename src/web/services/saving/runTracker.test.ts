@@ -39,11 +39,10 @@ test('Undo brings back the last ten replaced runs, the latest first, and only th
 
 test('a title names a fault of the network', async () => {
   const tab = await openTab('#view=sandbox');
-  for (const type of ['deaf', 'slow', 'hear']) tab.session.actions.perform({ type, nodes: [2] }, '');
+  for (const type of ['deaf', 'slow', 'hear'])
+    tab.session.actions.perform({ type, nodes: [2] }, '');
   await tab.rest();
-  expect(listTitles(tab)).toEqual([
-    'One Paxos per instance, 3 servers: block requests, slow down',
-  ]);
+  expect(listTitles(tab)).toEqual(['One Paxos per instance, 3 servers: block requests, slow down']);
 });
 
 test('a title names the protocol, the size and the first actions', async () => {
