@@ -7,6 +7,7 @@ import {
   type Segment,
   segmentCrossesBox,
 } from '#lib/geometry';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import type { Journey, LabelPart } from '../types/marks.ts';
 import { getLabelWidth, getPartWidth } from './geometry/geometry.ts';
 import { getTravelState, type Hop } from './geometry/motion.ts';
@@ -154,7 +155,7 @@ function hasToken({ journey, x1, y1, x2, y2 }: Route, hop: Hop | null): boolean 
 function getChip({ journey, isPale }: Route, { model, lanes }: TimelineLayout): LabelPart | null {
   const serverCount = model.lanes.filter(({ isClient }) => !isClient).length;
   const hasRoom = serverCount <= MAX_SERVERS_WITH_CHIPS && lanes.gap >= MIN_GAP_FOR_CHIPS;
-  const carriesValue = ['request', 'accept', 'decided'].includes(journey.category);
+  const carriesValue = hasCategoryTrait(journey.category, 'value');
   return hasRoom && carriesValue && !isPale ? (journey.value ?? null) : null;
 }
 

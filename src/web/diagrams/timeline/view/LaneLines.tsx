@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react';
-import type { TimelineLayout } from '../layout/layout.ts';
 import type { TimelineLane, TimelineSpan } from '../types/marks.ts';
 import { createToPixels } from './LabelText.tsx';
 import { LaneName } from './LaneName.tsx';
+import type { ScaledLayout } from './useTimelineLayout.ts';
 
 interface PlacedSpan extends Pick<TimelineSpan, 'lane' | 'kind'> {
   readonly x1: number;
@@ -11,19 +11,15 @@ interface PlacedSpan extends Pick<TimelineSpan, 'lane' | 'kind'> {
   readonly isWaiting: boolean;
 }
 
-interface LaneProps {
-  readonly layout: TimelineLayout;
-  readonly fontSize: number;
+interface LaneLinesProps extends ScaledLayout {
+  readonly spans: readonly PlacedSpan[];
 }
 
 const isDown = (kind: TimelineSpan['kind']): boolean => kind === 'crashed' || kind === 'paused';
 
 /** Draws the lanes, with the periods in which a server leads, is down, and so on. */
-export function LaneLines(
-  props: LaneProps & { readonly spans: readonly PlacedSpan[] },
-): ReactElement {
-  const { spans, fontSize } = props;
-  const { model, lanes, width } = props.layout;
+export function LaneLines({ layout, spans, fontSize }: LaneLinesProps): ReactElement {
+  const { model, lanes, width } = layout;
   const px = createToPixels(fontSize);
   const line = (lane: number, from: number, to: number): string =>
     `M${px(from)} ${px(lanes.yOf(lane))}H${px(to)}`;
@@ -60,8 +56,7 @@ export function LaneLines(
   );
 }
 
-export function LaneNames(props: LaneProps & { readonly nameWidth: number }): ReactElement[] {
-  const { layout, nameWidth, fontSize } = props;
+export function LaneNames({ layout, nameWidth, fontSize }: ScaledLayout): ReactElement[] {
   const { model, lanes } = layout;
   return model.lanes.map((lane) => (
     <LaneName

@@ -1,13 +1,10 @@
 import type { CSSProperties, ReactNode } from 'react';
-import type { TimelineLayout } from '../layout/layout.ts';
 import { placeTimelineKey } from '../layout/timelineKey.ts';
+import type { ScaledLayout } from './useTimelineLayout.ts';
 
-interface TimelineKeyProps {
-  readonly layout: TimelineLayout;
+interface TimelineKeyProps extends ScaledLayout {
   /** The size of the timeline's SVG, in px. */
   readonly box: { readonly width: number; readonly height: number };
-  readonly fontSize: number;
-  readonly nameWidth: number;
 }
 
 /** The legend under the timeline. It is HTML beside the SVG, so that a browser translates it. */

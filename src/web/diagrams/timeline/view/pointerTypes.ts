@@ -1,7 +1,7 @@
 import type { RefObject } from 'react';
-import type { TimelineLayout } from '../layout/layout.ts';
 import type { Pointer, TimelineTarget } from '../types/targets.ts';
 import type { TokensHandle } from './Tokens.tsx';
+import type { ScaledLayout } from './useTimelineLayout.ts';
 
 /** What a click on a part of the timeline will do, with the label that announces it on hover. */
 export interface TimelineAction {
@@ -34,13 +34,9 @@ export interface TimelinePointerProps {
   onLeaveView?(direction: -1 | 1): void;
 }
 
-export interface Plot {
-  readonly layout: TimelineLayout;
+export interface Plot extends ScaledLayout {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly tokens: RefObject<TokensHandle | null>;
-  /** The font size in px. `nameWidth` is the width of the server names, in em. */
-  readonly fontSize: number;
-  readonly nameWidth: number;
   /** The clickable parts of the timeline, in keyboard navigation order. */
   readonly clickable: readonly TimelineTarget[];
 }

@@ -59,9 +59,8 @@ function findProposersMove(source: TimelineSource, focus: ReadonlySet<number>): 
 }
 
 /**
- * In a puzzle about garbage collection, returns the ids of the messages that carry a Done value (a
- * server's highest applied slot). All of them are drawn, because any one may defeat the player's
- * plan.
+ * In a puzzle about garbage collection, returns the ids of the messages that carry a Done. All of
+ * them are drawn, because any one may defeat the player's plan.
  */
 export function listGoalCarriers({
   scenario,
@@ -74,11 +73,7 @@ export function listGoalCarriers({
     .map(({ id }) => id);
 }
 
-/**
- * Returns the Done value (a server's highest applied slot) that a dropped message carried. Returns
- * null if it carried none, or if its receiver had already learned that value from an earlier
- * message.
- */
+/** Returns the Done that a dropped message carried, or null if its receiver knew it already. */
 export function findLostDone({ trace }: TimelineSource, dropped: TracedMessage): number | null {
   const readOwn = ({ message }: TracedMessage): number => describeMessage(message).done ?? -1;
   const readRelayed = ({ message }: TracedMessage): number =>

@@ -36,9 +36,6 @@ export const toColumnSource = (source: TimelineSource): ColumnSource => ({
   terms: getProtocolLabels(source.snapshot.protocol, source.vocabulary),
 });
 
-/**
- * Builds the timeline's *Instances* view, which shows the whole run with one column for each slot.
- */
 export function buildInstancesTimeline(
   source: TimelineSource,
   options: Omit<InstanceOptions, 'minEntries'> = {},

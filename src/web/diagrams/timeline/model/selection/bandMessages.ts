@@ -128,10 +128,6 @@ export function isStrong(source: TimelineSource, band: Band, traced: TracedMessa
   return getHomeStep(traced, source.eventIndex) >= band.firstStep && isOfRival(band, traced);
 }
 
-/**
- * Whether a message belongs to the main subject of a band, which is the round, election, request or
- * catch-up that its title names.
- */
 export function isOfSubject(source: TimelineSource, band: Band, traced: TracedMessage): boolean {
   const { subject } = band;
   // A catch-up has the messages that brought its decisions, and those that asked for them.

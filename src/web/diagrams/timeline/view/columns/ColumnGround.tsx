@@ -3,19 +3,16 @@ import { PANEL_RADIUS } from '../../../panelSizes.ts';
 import type { ColumnLayout } from '../../layout/layout.ts';
 import { createToPixels } from '../LabelText.tsx';
 import { LaneLines, LaneNames } from '../LaneLines.tsx';
+import type { LayerProps } from '../useTimelineLayout.ts';
 import { ColumnPanels } from './ColumnPanels.tsx';
 
-interface ColumnGroundProps {
-  readonly layout: ColumnLayout;
-  readonly shownStep: number;
-  readonly nameWidth: number;
-  readonly fontSize: number;
+interface ColumnGroundProps extends LayerProps<ColumnLayout> {
   readonly isMoving: boolean;
 }
 
 /** Draws what lies behind the columns' marks: their panels and the lanes. */
 export function ColumnGround(props: ColumnGroundProps): ReactElement {
-  const { layout, shownStep, nameWidth, fontSize, isMoving } = props;
+  const { layout, shownStep, fontSize, isMoving } = props;
   const { columns, lanes, width } = layout;
   const px = createToPixels(fontSize);
   const shownEdge = Number.isFinite(shownStep) ? layout.getEdgeAfter(shownStep) : width;
@@ -34,8 +31,8 @@ export function ColumnGround(props: ColumnGroundProps): ReactElement {
           />
         )}
       </g>
-      <LaneLines {...{ layout, spans, fontSize }} />
-      <LaneNames {...{ layout, nameWidth, fontSize }} />
+      <LaneLines {...props} spans={spans} />
+      <LaneNames {...props} />
     </>
   );
 }
