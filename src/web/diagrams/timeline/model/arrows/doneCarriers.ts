@@ -9,17 +9,12 @@ import { getMessageCategory } from '#protocols/registry/messages';
 import { describeMessage } from '#protocols/registry/presenters';
 import type { TimelineSource } from '../selection/timelineSource.ts';
 
-/**
- * The maximum number of earlier messages to search for Done values, by which servers report the
- * highest slot that they have applied.
- */
+/** The maximum number of earlier messages to search for Done values. */
 const MAX_EARLIER_MESSAGES = 200;
 
 /**
- * Returns, by id, the messages whose labels should show the Done value (a server's highest applied
- * slot) that they carried. These values advance Min, the point below which slots are forgotten. The
- * result has the messages that the caption cites to explain Min, or else the one that last advanced
- * the proposer's Min in this round.
+ * Returns, by id, the messages whose labels should show the Done that they carried: those that the
+ * caption cites to explain Min, or else the one that last advanced the proposer's Min in this round.
  * @param focus the ids of the round's messages
  */
 export function findDoneCarriers(
