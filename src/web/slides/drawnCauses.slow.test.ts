@@ -20,7 +20,7 @@ function describeServer(snapshot, server, slots) {
 /** The messages that changed something drawn, within the time of the slide's arrows, and have no arrow. */
 function listHiddenCauses({ source, question, options, layout, isBesideLog }) {
   const { trace, records, eventIndex, snapshot } = source;
-  const arrows = layout.arrows.map(({ arrow }) => arrow);
+  const arrows = layout.arrows?.map(({ arrow }) => arrow) ?? [];
   // A slow message may come in from the picture's left edge.
   const firstSend = Math.min(...arrows.map(({ sent }) => sent.step));
   const start = Math.max(firstSend, layout.model.firstStep);
@@ -65,7 +65,7 @@ test.each([...RUNS.keys()])(
 
 test('a message in flight from a crashed server is drawn from before the crash', () => {
   const problems = [...RUNS].flatMap(([id, frames]) =>
-    frames.flatMap(({ slide, layout: { arrows, model } }) => {
+    frames.flatMap(({ slide, layout: { arrows = [], model } }) => {
       const isCrashed = (server) =>
         model.lanes.find((one) => one.id === server).state === 'crashed';
       return arrows
@@ -79,8 +79,8 @@ test('a message in flight from a crashed server is drawn from before the crash',
 /** The arrows that the next slide leaves out, although their messages will still arrive. */
 function listVanished(before, { source, options, layout }) {
   const isInFlight = (id) => source.snapshot.world.wires.some((one) => one.id === id);
-  const isDrawn = (id) => layout.arrows.some(({ arrow }) => arrow.id === id);
-  return before.layout.arrows
+  const isDrawn = (id) => layout.arrows?.some(({ arrow }) => arrow.id === id);
+  return (before.layout.arrows ?? [])
     .map(({ arrow }) => arrow)
     .filter(({ id }) => isInFlight(id) && options.outline.delivered.has(id) && !isDrawn(id));
 }

@@ -12,7 +12,7 @@ import { getWhatIfHighlight } from './timeline/whatIfMessages.ts';
 /** The layout options for a slide's timeline when it is beside a log. Sizes are in em. */
 const ROOM = { width: 38, height: 20, spacing: 'even', zoom: 1, maxStretch: 4 };
 
-function listDrawnIds({ arrows, columns, firstStep }) {
+function listDrawnIds({ arrows = [], columns, firstStep }) {
   const marks = columns?.columns.flatMap((column) => column.marks) ?? [];
   const inColumns = marks.flatMap(({ message, request, answer }) => [message, request, answer]);
   const inView = arrows.filter(({ end }) => end.step >= firstStep);

@@ -73,8 +73,8 @@ test('the lanes stay where they are while a run shows the same diagrams', () => 
 
 /** Whether an arrow that both timelines draw begins, or arrives, in another place. */
 const movesArrows = ({ before, after }) =>
-  after.layout.arrows.some(({ arrow, x1, x2 }) => {
-    const old = before.layout.arrows.find((one) => one.arrow.id === arrow.id);
+  after.layout.arrows?.some(({ arrow, x1, x2 }) => {
+    const old = before.layout.arrows?.find((one) => one.arrow.id === arrow.id);
     const hasArrived = old?.arrow.status === 'delivered';
     return old && (Math.abs(old.x1 - x1) > 0.01 || (hasArrived && Math.abs(old.x2 - x2) > 0.01));
   });

@@ -67,7 +67,7 @@ function layoutFrame(frame) {
   const box = { ...card, width: card.width * (1 - (shared?.logShare ?? 0)) };
   const { fontSize, plotWidth } = measurePlot(box, model.lanes, 'presentation', shared?.fontSize);
   const layout = layoutTimeline(
-    { ...model, plan },
+    model.view === 'columns' || plan?.view === 'columns' ? model : { ...model, plan },
     {
       width: plotWidth,
       height: box.height / fontSize,
