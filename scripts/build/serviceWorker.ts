@@ -10,7 +10,7 @@ import { LICENSES, listFiles } from './pageFiles.ts';
 const ARCHIVED_FOLDERS = ['scenarios', 'released', 'playlists', 'foreign'];
 
 /** So do the smaller scripts, stylesheets and first pictures. An update reuses only the larger ones. */
-const MAX_ARCHIVED_ASSET_BYTES = 20_000;
+const MAX_ARCHIVED_ASSET_BYTES = 30_000;
 
 /** Adds the service worker to the built page, with the list of files to keep for offline use. */
 export function serviceWorker(): Plugin {
