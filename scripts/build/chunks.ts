@@ -1,6 +1,6 @@
 // The bundler makes a chunk for each set of screens that share a module, which costs a first visit
-// dozens of requests. Its own rules for merging small chunks add too much to the download (see
-// docs/performance.md), so these lists say which modules travel together.
+// dozens of requests. Its own rules for merging small chunks add too much to the download, so these
+// lists say which modules travel together.
 import { parse } from 'node:path';
 import type { Plugin } from 'vite';
 

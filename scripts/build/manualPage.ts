@@ -1,64 +1,91 @@
-import { Marked, Renderer } from 'marked';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Element, Window } from 'happy-dom';
+import highlighter from 'highlight.js/lib/common';
+import { Marked } from 'marked';
 import { gfmHeadingId } from 'marked-gfm-heading-id';
-import { POLICY } from '../../bin/securityHeaders.mjs';
+import type { Passage, Section } from '../../src/web/startup/manual/types.ts';
+import { getPageName, toSiteLink } from './manualLinks.ts';
 
-/** Returns the name of the HTML file that the build makes from a Markdown file of the manual. */
-export const getPageName = (file: string): string =>
-  file === 'README.md' ? 'index.html' : file.toLowerCase().replace(/\.md$/, '.html');
-
-/**
- * Returns where a link of the manual leads in the built site. Returns null for a file that exists
- * only in the repository, such as a page for developers.
- */
-function toSiteLink(href: string): string | null {
-  if (/^(https?:|#)/.test(href)) return href;
-  if (href.startsWith('../public/')) return href.replace('public/', '');
-  const [, file, anchor = ''] =
-    /^(?:docs\/|\.\.\/(?=CHANGELOG))?([\w-]+\.md)(#.*)?$/.exec(href) ?? [];
-  return file ? getPageName(file) + anchor : null;
+/** One Markdown file of the manual, converted to HTML. */
+export interface ManualPage {
+  /** The path of the Markdown file from the repository's root. */
+  readonly file: string;
+  /** The name of the HTML file. */
+  readonly name: string;
+  readonly title: string;
+  /** The converted text, whose links lead to places in the site. */
+  readonly body: Element;
+  readonly sections: readonly Section[];
 }
 
-/** A wide table or listing scrolls by itself, so it must be able to take the keyboard's focus. */
-const toScrollable = (html: string): string => `<div class="scrolls" tabindex="0">${html}</div>`;
+highlighter.registerAliases('jsonl', { languageName: 'json' });
+const markdown = new Marked(gfmHeadingId());
+const { document } = new Window();
 
-const markdown = new Marked(gfmHeadingId(), {
-  renderer: {
-    link(token) {
-      const href = toSiteLink(token.href);
-      if (href === null) return this.parser.parseInline(token.tokens);
-      return Renderer.prototype.link.call(this, { ...token, href });
-    },
-    table(token) {
-      return toScrollable(Renderer.prototype.table.call(this, token));
-    },
-    code(token) {
-      return toScrollable(Renderer.prototype.code.call(this, token));
-    },
-  },
-});
+/** Reads one Markdown file of the manual. Throws if it links to a file that does not exist. */
+export function readManualPage(root: string, file: string): ManualPage {
+  const body = document.createElement('div');
+  body.innerHTML = markdown.parse(readFileSync(join(root, file), 'utf8'), { async: false });
+  const name = getPageName(file);
+  const title = body.querySelector('h1')?.textContent ?? name;
+  const sections = divideIntoSections(body, name, title);
 
-/** Converts one Markdown page of the manual into a whole HTML page. */
-export function renderManualPage(text: string): string {
-  const body = markdown.parse(text, { async: false });
-  const [, title] = /<h1[^>]*>(.*?)<\/h1>/.exec(body) ?? [];
-  return `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${POLICY}">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="referrer" content="no-referrer">
-<meta name="darkreader-lock">
-<title>${title} · Paxoscope</title>
-<link rel="icon" type="image/svg+xml" href="../favicon.svg">
-<script src="manual.js"></script>
-<link rel="stylesheet" href="manual.css">
-</head>
-<body>
-<header><nav><a href="../">Paxoscope</a> <a href="index.html">Contents of the manual</a></nav></header>
-<main>
-${body}</main>
-</body>
-</html>
-`;
+  for (const link of body.querySelectorAll('a')) {
+    const text = getText(link);
+    const href = toSiteLink(root, { file, href: link.getAttribute('href') ?? '', text });
+    if (href === null) link.replaceWith(...link.childNodes);
+    else link.setAttribute('href', href);
+    // An example opens beside the manual, so that the reader can follow the text's steps in it.
+    if (href?.startsWith('../#')) link.setAttribute('target', '_blank');
+  }
+  for (const image of body.querySelectorAll('img')) {
+    const href = image.getAttribute('src') ?? '';
+    const source = toSiteLink(root, { file, href, text: '' });
+    if (source === null) throw new Error(`${file} shows ${href}, which is not in docs.`);
+    image.setAttribute('src', source);
+  }
+  for (const heading of body.querySelectorAll('h2, h3, h4'))
+    heading.innerHTML = `<a href="#${heading.id}">${heading.innerHTML}</a>`;
+  for (const code of body.querySelectorAll('pre > code'))
+    (code.parentElement as Element).outerHTML = renderListing(code);
+  for (const code of body.querySelectorAll('code')) code.setAttribute('translate', 'no');
+  // A wide table scrolls by itself, so it must be able to take the keyboard's focus.
+  for (const table of body.querySelectorAll('table'))
+    table.outerHTML = `<div class="scrolls" tabindex="0">${table.outerHTML}</div>`;
+  return { file, name, title, body, sections };
+}
+
+/** Returns a block of code with its syntax highlighted, under a bar with its language and a button. */
+function renderListing({ className, textContent }: Element): string {
+  const language = className.replace('language-', '') || 'text';
+  const { value } = highlighter.highlight(textContent, { language });
+  return `<div class="listing">
+<div>${language} <button type="button" class="button button-plain button-small">Copy</button></div>
+<pre class="scrolls" tabindex="0"><code>${value}</code></pre>
+</div>`;
+}
+
+export const getText = ({ textContent }: Element): string =>
+  textContent.replace(/\s+/g, ' ').trim();
+
+/**
+ * Returns the text under each heading, for the search. It gives each row of a table an id, so that
+ * a result can lead to the row, which may be far below its heading.
+ */
+function divideIntoSections(body: Element, name: string, page: string): Section[] {
+  const sections: (Section & { passages: Passage[] })[] = [];
+  let rows = 0;
+  for (const block of body.querySelectorAll('h1, h2, h3, h4, p, li, pre, tbody > tr')) {
+    const passages = sections.at(-1)?.passages;
+    if (block.matches('h1, h2, h3, h4')) {
+      const href = block.matches('h1') ? name : `${name}#${block.id}`;
+      sections.push({ href, page, heading: getText(block), passages: [] });
+    } else if (block.matches('tr')) {
+      block.id = `row-${++rows}`;
+      const text = Array.from(block.children, getText).filter(Boolean).join(' · ');
+      passages?.push({ text, href: `${name}#${block.id}` });
+    } else if (!block.parentElement?.closest('li')) passages?.push({ text: getText(block) });
+  }
+  return sections;
 }

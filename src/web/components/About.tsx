@@ -3,6 +3,7 @@ import { version } from '../../../package.json';
 import { offlineStore } from '../services/offline/offlineStore.ts';
 import { isSingleFile } from '../services/scenarios/bundledFiles.ts';
 import { BundledFileLink } from './BundledFileLink.tsx';
+import { OnlineLink } from './OnlineLink.tsx';
 import './offline.css';
 
 /**
@@ -19,9 +20,9 @@ export function About() {
         {isAvailableOffline && ', available offline'}
       </span>
       {!isSingleFile() && (
-        <a href="paxoscope.html" download>
+        <OnlineLink href="paxoscope.html" download>
           Download as one file
-        </a>
+        </OnlineLink>
       )}
       <BundledFileLink path="third-party-licenses.txt">Third-party licences</BundledFileLink>
     </p>

@@ -1,8 +1,10 @@
 // Serves the page offline. Each build has its own cache, which is kept while a tab still runs it.
 import { PrecacheController, PrecacheRoute } from 'workbox-precaching';
-import { registerRoute } from 'workbox-routing';
+import { registerRoute, setCatchHandler } from 'workbox-routing';
 import { OFFLINE_MARKER } from '../../../bin/offlineMarker.mjs';
+import { createTextResponse } from '../services/offline/textResponse.ts';
 import { isLocalUrl } from '../services/url/pageUrl.ts';
+import { createStoredManual } from './manual/storedManual.ts';
 
 /** Describes the current build and its files. scripts/build/serviceWorker.ts injects it. */
 declare const BUILD: {
@@ -45,6 +47,7 @@ const CACHE_NAME = CACHE_PREFIX + BUILD.id;
  */
 const isAsset = (file: string): boolean => file.startsWith('assets/');
 
+const manual = createStoredManual(scope);
 const precache = new PrecacheController({ cacheName: CACHE_NAME });
 precache.addToCacheList(
   BUILD.files.map((url) => ({ url, revision: isAsset(url) ? null : BUILD.id })),
@@ -54,14 +57,16 @@ self.addEventListener('install', (event) =>
   event.waitUntil(
     reuseAssets()
       .then(() => precache.install(event))
-      .then(finishInstall),
+      .then(finishInstall)
+      .then(updateManual),
   ),
 );
 self.addEventListener('activate', (event) =>
   event.waitUntil(Promise.all([self.clients.claim(), deleteUnusedCaches()])),
 );
-self.addEventListener('message', ({ data }) => {
-  if (data?.type === 'SKIP_WAITING') void self.skipWaiting();
+self.addEventListener('message', (event) => {
+  if (event.data?.type === 'SKIP_WAITING') void self.skipWaiting();
+  if (event.data?.type === 'STORE_MANUAL') event.waitUntil(manual.store());
 });
 
 const serveCachedPage = precache.createHandlerBoundToURL('index.html');
@@ -89,6 +94,38 @@ registerRoute(
   ({ url }) => url.href.startsWith(`${scope}assets/`),
   async ({ request }) => (await caches.match(request, { ignoreVary: true })) ?? fetch(request),
 );
+registerRoute(
+  ({ url }) => url.href.startsWith(manual.folder),
+  ({ request }) => manual.serve(request),
+);
+// The manual links to the schemas, which are not stored.
+registerRoute(
+  ({ url }) => url.href.startsWith(scope) && url.pathname.endsWith('.schema.json'),
+  ({ request }) => fetch(request),
+);
+setCatchHandler(async ({ request }) =>
+  request.mode === 'navigate' ? createTextResponse('offline.html', OFFLINE_PAGE) : Response.error(),
+);
+
+/** What a link shows, instead of the browser's error, if it leads to a file that is not stored. */
+const OFFLINE_PAGE = `<!doctype html>
+<html lang="en">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>No connection · Paxoscope</title>
+<main>
+<h1>This page needs a connection</h1>
+<p>It is not stored in this browser. Reload it when you are online again.</p>
+<p><a href="${scope}">Open Paxoscope</a>, which works offline.</p>
+</main>`;
+
+/**
+ * Downloads the manual of this build if an earlier one is stored. A failure does not hold up the
+ * app's update, because the manual asks again when it is next opened.
+ */
+async function updateManual(): Promise<void> {
+  if (await caches.has(manual.folder)) await manual.store().catch(() => {});
+}
 
 async function readBuildId(page: Response | undefined): Promise<string | undefined> {
   return OFFLINE_MARKER.exec((await page?.text()) ?? '')?.[1];
@@ -124,21 +161,12 @@ async function finishInstall(): Promise<void> {
   }
 }
 
-const CONTENT_TYPES: Readonly<Record<string, string>> = {
-  json: 'application/json',
-  js: 'text/javascript; charset=utf-8',
-  css: 'text/css; charset=utf-8',
-};
-
 async function unpackArchive(archiveUrl: string): Promise<void> {
   const cache = await caches.open(CACHE_NAME);
   const archive = await precache.matchPrecache(archiveUrl);
   const texts: Record<string, string> = await archive?.json();
   await Promise.all(
-    Object.entries(texts).map(([url, text]) => {
-      const type = CONTENT_TYPES[url.split('.').at(-1) ?? ''] ?? 'text/plain; charset=utf-8';
-      return cache.put(url, new Response(text, { headers: { 'Content-Type': type } }));
-    }),
+    Object.entries(texts).map(([url, text]) => cache.put(url, createTextResponse(url, text))),
   );
 }
 
@@ -167,6 +195,6 @@ async function yieldToLocalServer(): Promise<Response | null> {
   const page = await fetch(scope, { cache: 'no-store' }).catch(() => null);
   if (!page?.ok || page.redirected || (await readBuildId(page.clone()))) return null;
   await self.registration.unregister();
-  for (const name of await listCaches()) await caches.delete(name);
+  for (const name of [...(await listCaches()), manual.folder]) await caches.delete(name);
   return page;
 }

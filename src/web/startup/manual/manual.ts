@@ -1,9 +1,89 @@
-// The script of the manual's static pages, which gives them the fonts and the theme of the app.
+// The script of the manual's static pages. It runs before the first paint, to apply the app's theme.
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import '../../design-system/theme.css';
-import './manual.css';
+import '../../design-system/button.css';
+import '../../design-system/frame.css';
+import './manualFrame.css';
+import './manualText.css';
+import './manualSearch.css';
+import { OFFLINE_MARKER } from '../../../../bin/offlineMarker.mjs';
+import { copyText } from '../../design-system/copyText.ts';
 import { browserPreferenceStorage } from '../../services/browser.ts';
 import { applyStartTheme } from '../first-picture/applyStartTheme.ts';
+import { startSearchDialog } from './searchDialog.ts';
 
-applyStartTheme({ preferences: browserPreferenceStorage.load() });
+const NOTICE_MS = 4000;
+const root = document.documentElement;
+const indexUrl = `search.json?v=${root.dataset.revision}`;
+
+const applyTheme = (): void => applyStartTheme({ preferences: browserPreferenceStorage.load() });
+applyTheme();
+addEventListener('beforeprint', () => root.setAttribute('data-theme', 'light'));
+addEventListener('afterprint', applyTheme);
+
+addEventListener('DOMContentLoaded', () => {
+  startSearchDialog(indexUrl);
+  revealInSidebar();
+  document.getElementById('pages')?.addEventListener('toggle', revealInSidebar);
+  markCurrentHeading();
+  addEventListener('scroll', markCurrentHeading);
+  for (const listing of document.querySelectorAll('.listing')) {
+    const code = listing.querySelector('code') as Element;
+    listing.querySelector('button')?.addEventListener('click', () => void copyCode(code));
+  }
+  for (const link of document.querySelectorAll('a[href^="http"]'))
+    link.addEventListener('click', (event) => {
+      if (navigator.onLine) return;
+      event.preventDefault();
+      showNotice('This link needs a connection.');
+    });
+});
+// Storing fails without a connection, without HTTPS, and where the browser blocks storage.
+addEventListener('load', () => void storeForOfflineUse().catch(() => {}));
+
+/** Scrolls the list of pages so that the current page is in its middle. */
+function revealInSidebar(): void {
+  const sidebar = document.getElementById('pages');
+  const link = sidebar?.querySelector<HTMLElement>('[aria-current]');
+  if (sidebar && link) sidebar.scrollTop = link.offsetTop - sidebar.clientHeight / 2;
+}
+
+/** Marks in the outline the last heading that has reached the top quarter of the window. */
+function markCurrentHeading(): void {
+  const links = [...document.querySelectorAll<HTMLAnchorElement>('#outline a')];
+  const current = links.findLast(({ hash }) => {
+    const heading = document.getElementById(decodeURIComponent(hash.slice(1)));
+    return heading && heading.getBoundingClientRect().top < innerHeight / 4;
+  });
+  for (const link of links) link.setAttribute('aria-current', String(link === current));
+}
+
+async function copyCode(code: Element): Promise<void> {
+  if (await copyText(code.textContent.trimEnd(), null)) return showNotice('Copied.');
+  getSelection()?.selectAllChildren(code);
+  showNotice('The browser refused to copy. The code is selected, so you can copy it yourself.');
+}
+
+let noticeTimer: number | undefined;
+
+function showNotice(text: string): void {
+  const notice = document.getElementById('notice');
+  notice?.replaceChildren(text);
+  clearTimeout(noticeTimer);
+  noticeTimer = window.setTimeout(() => notice?.replaceChildren(), NOTICE_MS);
+}
+
+/**
+ * Asks the app's service worker to store the manual, unless this revision is stored already. Like
+ * the app, the manual has a service worker only on a static host.
+ */
+async function storeForOfflineUse(): Promise<void> {
+  if (await caches.match(indexUrl)) return;
+  if (!OFFLINE_MARKER.test(await (await fetch('../')).text())) return;
+  const registration = await navigator.serviceWorker.register('../service-worker.js');
+  // The active worker may belong to a release that cannot store the manual, so the newest is asked.
+  await registration.update();
+  const worker = registration.installing ?? registration.waiting ?? registration.active;
+  worker?.postMessage({ type: 'STORE_MANUAL' });
+}
