@@ -31,7 +31,7 @@ export function manual(): Plugin {
         const { readManual } = await loadReader();
         const { pages, contents, pictures, sections } = readManual(root);
         const bundled = await bundleScript(root, build.target);
-        appendFileSync(join(site, LICENSES), `\n${bundled(LICENSES)}`);
+        addLicenses(join(site, LICENSES), bundled(LICENSES));
 
         const listTexts = (revision: string): ManualArchive['texts'] => ({
           [`manual.js?v=${revision}`]: bundled('manual/manual.js'),
@@ -56,6 +56,14 @@ export function manual(): Plugin {
       },
     },
   };
+}
+
+/** Adds those entries of a list of licences that the file lacks. */
+function addLicenses(path: string, list: string): void {
+  const known = readFileSync(path, 'utf8');
+  const [, ...entries] = list.split(/^(?=## .* - \d)/m);
+  for (const entry of entries)
+    if (!known.includes(entry.trim())) appendFileSync(path, `\n${entry}`);
 }
 
 /** Bundles the manual's script and style sheet, and returns a function that reads the results. */

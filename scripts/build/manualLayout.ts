@@ -24,6 +24,7 @@ const draw = (icon: ComponentType): string => renderToStaticMarkup(createElement
 
 /**
  * Returns a whole HTML page: the page's text, with the header, the navigation and the search.
+ * Their ids each have a capital letter, which the id of a heading never has.
  * @param revision changes whenever the manual does, so that no cache mixes the files of two builds
  */
 export function renderManualPage(
@@ -50,37 +51,37 @@ export function renderManualPage(
 </head>
 <body>
 <header class="frame">
-<a class="button skip" href="#text">Skip to the text</a>
-<button type="button" class="button button-plain button-icon" popovertarget="pages" aria-label="Pages">${draw(Menu)}</button>
+<a class="button skip" href="#mainText">Skip to the text</a>
+<button type="button" class="button button-plain button-icon" popovertarget="pageList" aria-label="Pages">${draw(Menu)}</button>
 <a class="name" href="index.html">${draw(Logo)} <span><b translate="no">Paxoscope</b> Manual</span></a>
-<button type="button" id="open-search" aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K">${draw(Search)} <span>Search the manual</span></button>
+<button type="button" id="openSearch" aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K">${draw(Search)} <span>Search the manual</span></button>
 ${OPEN_APP}
 </header>
-<nav id="pages" class="frame" aria-label="Pages" popover>
+<nav id="pageList" class="frame" aria-label="Pages" popover>
 ${OPEN_APP}
 ${renderSidebar(entries, page)}
 <p>Paxoscope ${manifest.version}</p>
 </nav>
 <div class="sheet">
-<main id="text">
+<main id="mainText">
 ${page.body.innerHTML.replace('</h1>', () => `</h1>${foldedOutline}`)}
 <nav class="neighbours" aria-label="Previous and next page">
 ${renderNeighbour(entries[position - 1], 'prev', `${draw(ArrowLeft)} Previous`)}
 ${renderNeighbour(entries[position + 1], 'next', `Next ${draw(ArrowRight)}`)}
 </nav>
 </main>
-${outline && `<nav id="outline" aria-label="On this page"><p>On this page</p>${outline}</nav>`}
+${outline && `<nav id="pageOutline" aria-label="On this page"><p>On this page</p>${outline}</nav>`}
 </div>
-<dialog id="search" class="frame" aria-label="Search the manual">
+<dialog id="searchDialog" class="frame" aria-label="Search the manual">
 <div class="search-bar">
 ${draw(Search)}
-<input role="combobox" aria-label="Search the manual" aria-controls="results" aria-expanded="false" placeholder="Type a topic, or paste an error message" autocomplete="off" spellcheck="false" enterkeyhint="go">
+<input role="combobox" aria-label="Search the manual" aria-controls="searchResults" aria-expanded="false" placeholder="Type a topic, or paste an error message" autocomplete="off" spellcheck="false" enterkeyhint="go">
 <button type="button" class="button button-plain button-icon" aria-label="Close">${draw(X)}</button>
 </div>
 <p role="status"></p>
-<div id="results" role="listbox" aria-label="Results" tabindex="0" hidden></div>
+<div id="searchResults" role="listbox" aria-label="Results" tabindex="0" hidden></div>
 </dialog>
-<p id="notice" role="status"></p>
+<p id="noticeText" role="status"></p>
 </body>
 </html>
 `;
@@ -91,8 +92,8 @@ function renderSidebar(entries: readonly ContentsEntry[], page: ManualPage): str
     `<li><a href="${name}"${name === page.name ? ' aria-current="page"' : ''}>${label}</a></li>`;
   return Array.from(new Set(entries.map(({ group }) => group)), (title, i) => {
     const items = entries.filter(({ group }) => group === title).map(renderItem);
-    const list = `<ul${title && ` aria-labelledby="group-${i}"`}>${items.join('')}</ul>`;
-    return title ? `<p id="group-${i}">${title}</p>${list}` : list;
+    const list = `<ul${title && ` aria-labelledby="pageGroup${i}"`}>${items.join('')}</ul>`;
+    return title ? `<p id="pageGroup${i}">${title}</p>${list}` : list;
   }).join('\n');
 }
 

@@ -50,10 +50,20 @@ export function readManualPage(root: string, file: string): ManualPage {
   for (const code of body.querySelectorAll('pre > code'))
     (code.parentElement as Element).outerHTML = renderListing(code);
   for (const code of body.querySelectorAll('code')) code.setAttribute('translate', 'no');
-  // A wide table scrolls by itself, so it must be able to take the keyboard's focus.
-  for (const table of body.querySelectorAll('table'))
-    table.outerHTML = `<div class="scrolls" tabindex="0">${table.outerHTML}</div>`;
+  for (const table of body.querySelectorAll('table')) table.outerHTML = renderTable(table);
   return { file, name, title, body, sections };
+}
+
+/** Returns a table in a box that scrolls if it is too wide, and so can take the keyboard's focus. */
+function renderTable(table: Element): string {
+  const labels = Array.from(table.querySelectorAll('th'), getText);
+  // A phone has no room for more than two columns, so it shows a row as a list of labelled cells.
+  if (labels.length > 2) {
+    table.className = 'wide';
+    for (const [i, cell] of Array.from(table.querySelectorAll('td')).entries())
+      cell.setAttribute('data-label', labels[i % labels.length] ?? '');
+  }
+  return `<div class="scrolls" tabindex="0">${table.outerHTML}</div>`;
 }
 
 /** Returns a block of code with its syntax highlighted, under a bar with its language and a button. */
@@ -82,9 +92,9 @@ function divideIntoSections(body: Element, name: string, page: string): Section[
       const href = block.matches('h1') ? name : `${name}#${block.id}`;
       sections.push({ href, page, heading: getText(block), passages: [] });
     } else if (block.matches('tr')) {
-      block.id = `row-${++rows}`;
-      const text = Array.from(block.children, getText).filter(Boolean).join(' · ');
-      passages?.push({ text, href: `${name}#${block.id}` });
+      block.id = `tableRow${++rows}`;
+      const [label = '', ...others] = Array.from(block.children, getText).filter(Boolean);
+      passages?.push({ text: [label, ...others].join(' · '), label, href: `${name}#${block.id}` });
     } else if (!block.parentElement?.closest('li')) passages?.push({ text: getText(block) });
   }
   return sections;

@@ -25,7 +25,7 @@ addEventListener('afterprint', applyTheme);
 addEventListener('DOMContentLoaded', () => {
   startSearchDialog(indexUrl);
   revealInSidebar();
-  document.getElementById('pages')?.addEventListener('toggle', revealInSidebar);
+  document.getElementById('pageList')?.addEventListener('toggle', revealInSidebar);
   markCurrentHeading();
   addEventListener('scroll', markCurrentHeading);
   for (const listing of document.querySelectorAll('.listing')) {
@@ -42,16 +42,17 @@ addEventListener('DOMContentLoaded', () => {
 // Storing fails without a connection, without HTTPS, and where the browser blocks storage.
 addEventListener('load', () => void storeForOfflineUse().catch(() => {}));
 
-/** Scrolls the list of pages so that the current page is in its middle. */
+/** Scrolls the list of pages to the current page, if that page is out of view. */
 function revealInSidebar(): void {
-  const sidebar = document.getElementById('pages');
+  const sidebar = document.getElementById('pageList');
   const link = sidebar?.querySelector<HTMLElement>('[aria-current]');
-  if (sidebar && link) sidebar.scrollTop = link.offsetTop - sidebar.clientHeight / 2;
+  if (sidebar && link && link.offsetTop + link.offsetHeight > sidebar.clientHeight)
+    sidebar.scrollTop = link.offsetTop - sidebar.clientHeight / 2;
 }
 
 /** Marks in the outline the last heading that has reached the top quarter of the window. */
 function markCurrentHeading(): void {
-  const links = [...document.querySelectorAll<HTMLAnchorElement>('#outline a')];
+  const links = [...document.querySelectorAll<HTMLAnchorElement>('#pageOutline a')];
   const current = links.findLast(({ hash }) => {
     const heading = document.getElementById(decodeURIComponent(hash.slice(1)));
     return heading && heading.getBoundingClientRect().top < innerHeight / 4;
@@ -68,7 +69,7 @@ async function copyCode(code: Element): Promise<void> {
 let noticeTimer: number | undefined;
 
 function showNotice(text: string): void {
-  const notice = document.getElementById('notice');
+  const notice = document.getElementById('noticeText');
   notice?.replaceChildren(text);
   clearTimeout(noticeTimer);
   noticeTimer = window.setTimeout(() => notice?.replaceChildren(), NOTICE_MS);

@@ -8,8 +8,8 @@ const KEY_OFFSETS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -
  * @param indexUrl the file with the manual's sections, which is downloaded when the dialog first opens
  */
 export function startSearchDialog(indexUrl: string): void {
-  const dialog = document.getElementById('search') as HTMLDialogElement;
-  const list = document.getElementById('results') as HTMLElement;
+  const dialog = document.getElementById('searchDialog') as HTMLDialogElement;
+  const list = document.getElementById('searchResults') as HTMLElement;
   const field = dialog.querySelector('input') as HTMLInputElement;
   const status = dialog.querySelector('[role="status"]') as HTMLElement;
   let loading: Promise<ReturnType<typeof createSearch>> | undefined;
@@ -56,7 +56,7 @@ export function startSearchDialog(indexUrl: string): void {
     options[selected]?.scrollIntoView({ block: 'nearest' });
   }
 
-  document.getElementById('open-search')?.addEventListener('click', open);
+  document.getElementById('openSearch')?.addEventListener('click', open);
   addEventListener('keydown', (event) => {
     if (event.key !== 'k' || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
@@ -99,7 +99,7 @@ function createOption({ section, href, excerpt }: SearchHit, index: number): HTM
     ),
   );
   option.setAttribute('role', 'option');
-  return Object.assign(option, { id: `result-${index}`, href, tabIndex: -1 });
+  return Object.assign(option, { id: `searchResult${index}`, href, tabIndex: -1 });
 }
 
 function createElement(tag: string, ...children: (Node | string)[]): HTMLElement {

@@ -1,3 +1,4 @@
+import { greatest } from 'd3-array';
 import MiniSearch from 'minisearch';
 import { getStem, isFiller } from '../../services/course/searchWords.ts';
 import type { Passage, Section } from './types.ts';
@@ -12,14 +13,15 @@ export interface SearchHit {
 }
 
 const MAX_HITS = 12;
+const QUOTED_ROW_BOOST = 10;
 /** How many characters an excerpt keeps before its first match. */
 const LEAD_LENGTH = 50;
 /** The parentheses make `split` return the words, and not only the text between them. */
 const WORD = /([\p{L}\p{N}]+)/u;
 
 /**
- * Returns the terms under which a text is found: its words, and each pair of neighbouring words.
- * The pairs rank a quoted error message above a section that only uses the same words.
+ * Returns the terms under which a text is found: its words, its flags, and each pair of neighbouring
+ * words. The pairs rank a quoted error message above a section that only uses the same words.
  */
 function listTerms(text: string): string[] {
   const words = text
@@ -29,46 +31,64 @@ function listTerms(text: string): string[] {
   const stems = words.map(getStem);
   const pairs = stems.slice(1).map((stem, i) => `${stems[i]} ${stem}`);
   const keywords = words.filter((word) => !isFiller(word));
-  return [...(keywords.length > 0 ? keywords : words).map(getStem), ...pairs];
+  const flags = text.match(/--[a-z][a-z-]*/g) ?? [];
+  return [...flags, ...(keywords.length > 0 ? keywords : words).map(getStem), ...pairs];
 }
 
 /** Indexes the manual's sections, and returns the function that searches them. */
 export function createSearch(sections: readonly Section[]): (query: string) => SearchHit[] {
   const index = new MiniSearch({
-    fields: ['page', 'heading', 'text'],
+    fields: ['page', 'heading', 'labels', 'text'],
     tokenize: listTerms,
     searchOptions: {
       boost: { heading: 3 },
       // The reader may still be typing.
       prefix: (term, i, terms) => !term.includes(' ') && terms[i + 1]?.includes(' ') !== false,
       fuzzy: (term) => /^\p{L}{6,}$/u.test(term) && 1,
-      // The changelog repeats the words of every feature, but explains none.
-      boostDocument: (id) => (sections[id]?.href.startsWith('changelog') ? 0.3 : 1),
     },
   });
   index.addAll(
     sections.map(({ page, heading, passages }, id) => {
       const text = passages.map((passage) => passage.text).join('\n');
-      return { id, page, heading, text };
+      const labels = passages.map(({ label = '' }) => label).join('\n');
+      return { id, page, heading, labels, text };
     }),
   );
-  return (query) =>
-    index
-      .search(query)
+  return (query) => {
+    const quoted = sections.map(({ passages }) => findQuotedRow(passages, query));
+    function boostDocument(id: number): number {
+      // The changelog repeats the words of every feature, but explains none.
+      if (sections[id]?.href.startsWith('changelog')) return 0.3;
+      return quoted[id] ? QUOTED_ROW_BOOST : 1;
+    }
+    return index
+      .search(query, { boostDocument })
       .slice(0, MAX_HITS)
-      .map(({ id, terms }) => toHit(sections[id] as Section, terms));
+      .map(({ id, terms }) => toHit(sections[id] as Section, terms, quoted[id]));
+  };
 }
 
-function toHit(section: Section, terms: readonly string[]): SearchHit {
-  const countMatches = (text: string): number => new Set(listTerms(text).filter(isMatch)).size;
+/**
+ * Returns the table's row with the longest label that the query contains in full, as an error
+ * message contains the name of its rule. A plain word does not count, since it may be there by chance.
+ */
+function findQuotedRow(passages: readonly Passage[], query: string): Passage | undefined {
+  const text = query.toLowerCase();
+  const isQuoted = ({ label = '' }: Passage): boolean => {
+    // A label may end in a placeholder or in other names, as in "--seed N" or "SD-P2c (I7)".
+    const name = label.replace(/( \(.*\)|(?<=^--\S+) .*)$/, '').toLowerCase();
+    return /^(--|\w{2,}[ -])\S{3}/.test(name) && text.includes(name);
+  };
+  return greatest(passages.filter(isQuoted), ({ label = '' }) => label.length);
+}
+
+function toHit(section: Section, terms: readonly string[], quoted?: Passage): SearchHit {
   const isMatch = (term: string): boolean => terms.includes(term);
+  const countMatches = (text: string): number => new Set(listTerms(text).filter(isMatch)).size;
   // A section that matches by its heading is shown from its start.
-  let best: Passage = { text: section.passages[0]?.text ?? '' };
-  let most = countMatches(section.heading);
-  for (const passage of section.passages) {
-    const count = countMatches(passage.text);
-    if (count > most) [best, most] = [passage, count];
-  }
+  const start: Passage = { text: section.passages[0]?.text ?? '' };
+  const score = (one: Passage): number => countMatches(one === start ? section.heading : one.text);
+  const best = quoted ?? greatest([start, ...section.passages], score) ?? start;
   const excerpt = [''];
   for (const part of best.text.split(WORD))
     if (isMatch(getStem(part.toLowerCase()))) excerpt.push(part, '');

@@ -9,9 +9,12 @@ export interface Section {
   readonly passages: readonly Passage[];
 }
 
-/** A paragraph, a list item, a listing or a table's row. Only a row has an address of its own. */
+/** A paragraph, a list item, a listing or a table's row. */
 export interface Passage {
   readonly text: string;
+  /** The first cell of a row, which names what the row explains, such as a flag or a message. */
+  readonly label?: string;
+  /** The address of a row. */
   readonly href?: string;
 }
 
