@@ -21,7 +21,7 @@ export class StaticHost {
   #server = createServer((request, response) => {
     if (!this.isOnline) return request.destroy();
     const { pathname } = new URL(request.url ?? '', 'http://localhost');
-    const asked = pathname.slice(this.#path.length) || 'index.html';
+    const asked = pathname.slice(this.#path.length).replace(/(?<=^|\/)$/, 'index.html');
     this.requests.push(asked);
     const file = this.#files.has(asked) ? asked : (this.#fallback ?? asked);
     const content = pathname.startsWith(this.#path) && this.#files.get(file);
@@ -67,15 +67,17 @@ export class StaticHost {
     };
   }
 
-  /** Replaces the build with one in which one scenario's text is changed, and whose scripts have new names. */
+  /** Replaces the build with one in which a text is changed, and whose scripts and manual have new names. */
   redeploy(text: string, newText: string): void {
     const [, id] = OFFLINE_MARKER.exec(String(this.#files.get('index.html')));
+    const [, revision] = /data-revision="(\w+)"/.exec(String(this.#files.get('manual/index.html')));
     const renamed = [...this.#files.keys()].flatMap(
       (file) => /^assets\/(.*\.js|scenarios-.*)$/.exec(file)?.[1] ?? [],
     );
     const changes = [
       [text, newText],
       [id, `${id}0`],
+      [revision, `${revision}0`],
       ...renamed.map((name) => [name, `new-${name}`]),
     ];
     const change = (old: string) =>
@@ -83,7 +85,7 @@ export class StaticHost {
     this.#files = new Map(
       [...this.#files].map(([file, content]) => [
         change(file),
-        file.endsWith('.woff2') ? content : Buffer.from(change(String(content))),
+        /\.(woff2|png|gif)$/.test(file) ? content : Buffer.from(change(String(content))),
       ]),
     );
   }

@@ -25,7 +25,11 @@ addEventListener('afterprint', applyTheme);
 addEventListener('DOMContentLoaded', () => {
   startSearchDialog(indexUrl);
   revealInSidebar();
-  document.getElementById('pageList')?.addEventListener('toggle', revealInSidebar);
+  document.getElementById('pageList')?.addEventListener('toggle', ({ newState }) => {
+    // In a narrow window the list of pages covers the text, which must then take no focus or tap.
+    document.querySelector('.sheet')?.toggleAttribute('inert', newState === 'open');
+    revealInSidebar();
+  });
   markCurrentHeading();
   addEventListener('scroll', markCurrentHeading);
   for (const listing of document.querySelectorAll('.listing')) {
