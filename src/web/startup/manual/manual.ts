@@ -25,10 +25,10 @@ addEventListener('afterprint', applyTheme);
 addEventListener('DOMContentLoaded', () => {
   startSearchDialog(indexUrl);
   revealInSidebar();
-  document.getElementById('pageList')?.addEventListener('toggle', ({ newState }) => {
-    // In a narrow window the list of pages covers the text, which must then take no focus or tap.
-    document.querySelector('.sheet')?.toggleAttribute('inert', newState === 'open');
-    revealInSidebar();
+  document.getElementById('pageList')?.addEventListener('toggle', revealInSidebar);
+  // In a narrow window the open list of pages covers the text, and would hide the keyboard's focus.
+  document.querySelector('main')?.addEventListener('focusin', () => {
+    document.querySelector<HTMLElement>(':popover-open')?.hidePopover();
   });
   markCurrentHeading();
   addEventListener('scroll', markCurrentHeading);
