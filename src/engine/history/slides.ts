@@ -4,6 +4,7 @@ import type {
   Scenario,
   ScriptHighlightTarget,
   ScriptPanelName,
+  ScriptVerb,
 } from '../scenario/format/index.ts';
 import { isExperiment, type SteppingMode, stopsOnlyAtCaptions } from '../scenario/runKinds.ts';
 import type { QuizQuestion } from './questions.ts';
@@ -28,10 +29,7 @@ export interface LessonStop {
 }
 
 export interface RequestedStop extends Partial<LessonStop> {
-  /**
-   * Set if the user has changed the lesson's run on this slide (a what-if). The lesson then stays
-   * on this slide, wherever the cursor is.
-   */
+  /** Set during a what-if. The lesson then stays on this slide, wherever the cursor is. */
   readonly isWhatIf?: boolean;
 }
 
@@ -72,8 +70,8 @@ export function getSlides({ script }: Scenario): readonly Slide[] {
 }
 
 /**
- * What an experiment (a scripted demonstration in the sandbox) is about, derived from its script.
- * Rounds in slots other than `slot` are treated as routine.
+ * What an experiment is about, derived from its script. Rounds in slots other than `slot` are
+ * treated as routine.
  */
 export interface ExperimentTopic {
   /**
@@ -93,7 +91,7 @@ export interface ExperimentTopic {
   readonly stopsOnlyAtCaptions: boolean;
 }
 
-const PASSING_VERBS: readonly string[] = ['run', 'drop', 'expect', 'propose', 'start'];
+const PASSING_VERBS: readonly ScriptVerb[] = ['run', 'drop', 'expect', 'propose', 'start'];
 
 function findStepsBeforeCaption({ script }: Scenario): ReadonlySet<number> {
   const steps = new Set<number>();
@@ -104,10 +102,7 @@ function findStepsBeforeCaption({ script }: Scenario): ReadonlySet<number> {
   return steps;
 }
 
-/**
- * Returns what an experiment (a scripted demonstration in the sandbox) is about, or null if the
- * scenario is not an experiment.
- */
+/** Returns what an experiment is about, or null if the scenario is not an experiment. */
 export function findExperimentTopic(scenario: Scenario): ExperimentTopic | null {
   if (!isExperiment(scenario)) return null;
   const conclusion = getSlides(scenario).at(-1);

@@ -7,6 +7,7 @@
 import type { ClusterMessage } from '#protocols/api/world';
 import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
 import { isSameBallot } from '#protocols/shared/ballot';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import type { Envelope } from '#simulator/world';
 import type { BranchStep } from '../../history/branch.ts';
 import { getMessageSlot } from '../../snapshot/messageTitles.ts';
@@ -22,10 +23,7 @@ interface Arrival {
   readonly eventIndex: number;
 }
 
-/**
- * For each kind of captioned event that needs a majority, the category of the replies that count
- * towards that majority.
- */
+/** For each kind of milestone that needs a majority, the category of the replies that count. */
 const COUNTED_REPLIES: Partial<Record<MilestoneKind, string>> = {
   accept: 'promise',
   elected: 'promise',
@@ -74,7 +72,7 @@ export function createCopyFinder(): (
 function listArrival({ outcome: { ended }, eventIndex }: BranchStep): readonly Arrival[] {
   if (ended?.how !== 'received') return [];
   const category = getMessageCategory(ended.wire.message);
-  const isCounted = category === 'promise' || category === 'accepted';
+  const isCounted = hasCategoryTrait(category, 'agreement');
   return isCounted ? [{ reply: ended.wire, eventIndex }] : [];
 }
 

@@ -1,7 +1,7 @@
 /*
  * Finds the activities in a run, and when each starts and ends. An activity is something that a
- * band (a section of the timeline) can show: a round or an election, a server catching up, a
- * pending request, or a lost proposal.
+ * band can show: a round or an election, a server catching up, a pending request, or a lost
+ * proposal.
  */
 
 import { groups, max, min, sort } from 'd3-array';
@@ -10,6 +10,7 @@ import { getAcceptorsAt } from '#protocols/registry/members';
 import { getMessageBallot, getMessageCategory } from '#protocols/registry/messages';
 import { isRoutineMessage } from '#protocols/registry/presenters';
 import { type Ballot, formatBallot, isSameBallot } from '#protocols/shared/ballot';
+import { hasCategoryTrait } from '#protocols/shared/categoryTraits';
 import { majoritySize } from '#protocols/shared/quorum';
 import { type Attempt, getAttemptAt } from '../../../history/attemptTrace.ts';
 import { type Lag, type LearnedSlot, listLagsBetween } from '../../../history/lagTrace.ts';
@@ -53,10 +54,7 @@ export interface AttemptActivity extends Period {
    * is set only if this round has succeeded or still can.
    */
   readonly isAfterRepair?: boolean;
-  /**
-   * Whether this round is part of a duel between proposers. Each round of a duel gets its own
-   * section of the timeline.
-   */
+  /** Whether this round is part of a duel between proposers. Each such round gets its own band. */
   readonly isInDuel?: boolean;
 }
 
@@ -100,7 +98,6 @@ const MIN_REPEATING_ROUNDS = 3;
  * or election resumes.
  */
 const MAX_EVENTS_TO_RESEND = 400;
-const PHASE_MESSAGES: readonly string[] = ['prepare', 'promise', 'accept', 'accepted', 'reject'];
 
 /**
  * Whether period `a` begins during period `b`. Beginning at the very event that ends `b` does not
@@ -121,7 +118,7 @@ export const hasSucceeded = ({ succeededAt }: Attempt): boolean => Number.isFini
 export const isMessageOf = ({ slot, ballot }: Attempt, message: ClusterMessage): boolean =>
   isSameBallot(getMessageBallot(message), ballot) &&
   getMessageSlot(message) === slot &&
-  PHASE_MESSAGES.includes(getMessageCategory(message));
+  hasCategoryTrait(getMessageCategory(message), 'phase');
 
 /**
  * Returns the event at which the oldest of the latest `MAX_ATTEMPTS` rounds and elections began, or
@@ -140,7 +137,7 @@ export function findOldestFollowedEvent({ trace, eventIndex }: Position): number
 
 /**
  * Returns the rounds, elections, catch-ups and lost proposals since the event `since`, in the order
- * in which they began. The timeline's sections (bands) are built from them.
+ * in which they began. The timeline's bands are built from them.
  */
 export function listActivities(position: Position, since: number): readonly Activity[] {
   const { trace, eventIndex } = position;
@@ -368,7 +365,7 @@ function getRunningRounds({ trace, snapshot }: Position): ReadonlySet<string> {
   const isRunning = ({ id, message }: (typeof wires)[number]): boolean =>
     delivery !== 'manual' &&
     (trace.messages[id - 1]?.dueAt ?? 0) >= now &&
-    PHASE_MESSAGES.includes(getMessageCategory(message)) &&
+    hasCategoryTrait(getMessageCategory(message), 'phase') &&
     !isRoutineMessage(message);
   const keys =
     RUNNING_ROUNDS.get(snapshot) ??
