@@ -1,12 +1,12 @@
 /*
- * Lays out the timeline's bands (its sections, one for each round) side by side on one axis. One
- * band is open (wide and fully labelled), and the others are closed (narrow).
+ * Lays out the timeline's bands side by side on one axis. One band is open, and the others are
+ * closed.
  */
 
 import { sort } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { Moment, TimelineSpan } from '../../types/marks.ts';
-import type { TimelineModel, TimelineStory } from '../../types/timelineModel.ts';
+import type { ArrowTimeline, TimelineStory } from '../../types/timelineModel.ts';
 import { fitToPlan } from '../axis/fitToPlan.ts';
 import type { LayoutOptions } from '../axis/layoutOptions.ts';
 import type { LaneLayout } from '../geometry/geometry.ts';
@@ -32,10 +32,7 @@ export interface StoryFit {
    */
   readonly fit: Omit<Fit, 'detail'>;
   readonly closed: readonly FittedBand[];
-  /**
-   * The x position of the left edge of the open band (the section of the timeline that shows one
-   * round in full), in em. `right` is its right edge.
-   */
+  /** The x position of the left edge of the open band, in em. `right` is its right edge. */
   readonly left: number;
   readonly right: number;
 }
@@ -58,7 +55,7 @@ const END_PADDING = 0.4;
 const MIN_PADDED_WIDTH = 27;
 
 export function fitStory(
-  whole: TimelineModel,
+  whole: ArrowTimeline,
   story: TimelineStory,
   lanes: LaneLayout,
   options: LayoutOptions,

@@ -1,16 +1,16 @@
 import type { TimelineArrow } from '../../types/marks.ts';
-import type { TimelineModel } from '../../types/timelineModel.ts';
+import type { ArrowTimeline } from '../../types/timelineModel.ts';
 import type { StepScale } from './labelCandidates.ts';
 import type { LabelForm, LabelRequest } from './labelRequests.ts';
 import type { PlacedLabel } from './placement.ts';
 
 /**
- * The horizontal layout of a timeline: the x position of each step (event), and the labels that it
- * has space for.
+ * The horizontal layout of a timeline: the x position of each step, and the labels that it has
+ * space for.
  */
 export interface Fit {
   /** The part of the model that is in view. */
-  readonly model: TimelineModel;
+  readonly model: ArrowTimeline;
   readonly requests: readonly LabelRequest[];
   /**
    * The labels for which space was reserved when the events were spread along the axis. Each has
