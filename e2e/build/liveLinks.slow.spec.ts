@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findLesson } from '#engine/scenario/course/course';
-import { isTourScenario } from '#engine/scenario/course/tour';
+import { isTourScenario, TOUR_TITLE } from '#engine/scenario/course/tour';
 import { CHECKOUT_DIR } from '../support/installedPackage.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
 import { expect, test } from '../support/test.ts';
@@ -45,10 +45,12 @@ for (let part = 0; part < PARTS; part++)
         await expect(page.locator('.app')).toHaveAttribute('data-screen', between);
         await page.goto(`./${hash}`);
         await expect(page.locator('.app')).toHaveAttribute('data-screen', SCREENS[view] ?? view);
-        const deck = isTourScenario(scenario) ? 'Paxos in ten minutes' : findLesson(scenario)?.title;
+        const deck = isTourScenario(scenario) ? TOUR_TITLE : findLesson(scenario)?.title;
         if (scenario || playlist) {
           const file = scenario ? `scenarios/${scenario}` : `playlists/${playlist}`;
-          await expect.poll(() => page.title()).toContain((view === 'stage' && deck) || readTitle(file));
+          await expect
+            .poll(() => page.title())
+            .toContain((view === 'stage' && deck) || readTitle(file));
         }
         if (run) {
           const caption = text === 'Be the network' ? 'You are the network' : text;

@@ -1,4 +1,5 @@
 import { globSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expectAccessible } from '../support/axe.ts';
 import { CHECKOUT_DIR } from '../support/installedPackage.ts';
@@ -130,13 +131,17 @@ test('on a phone, Help begins with the manual, whose navigation unfolds', async 
   await expect(page.getByRole('heading', { name: 'Beyond Paxos' })).toBeInViewport();
 });
 
-test('print has only the text, in the light theme, and cuts off no code', async ({ page }) => {
+test('print has only the text, in the light theme, and cuts off no code or table', async ({
+  page,
+}) => {
   await page.emulateMedia({ colorScheme: 'dark', media: 'print' });
   await page.setViewportSize({ width: 700, height: 1000 });
-  await page.goto('manual/scenarios.html');
-  await expect(page.getByRole('navigation').or(page.getByRole('button'))).toHaveCount(0);
   const isCutOff = (all) => all.some((one) => one.scrollWidth > one.clientWidth);
-  expect(await page.$$eval('pre, .scrolls', isCutOff)).toBe(false);
+  for (const name of globSync('*.html', { cwd: join(CHECKOUT_DIR, 'dist/manual') })) {
+    await page.goto(`manual/${name}`);
+    expect(await page.$$eval('.scrolls', isCutOff), name).toBe(false);
+  }
+  await expect(page.getByRole('navigation').or(page.getByRole('button'))).toHaveCount(0);
   await page.evaluate(() =>
     addEventListener('beforeprint', () => {
       window.printedTheme = document.documentElement.dataset.theme;

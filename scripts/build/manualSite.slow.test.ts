@@ -129,6 +129,11 @@ describe('the real manual', () => {
       'scenarios.html#if-a-file-or-a-link-does-not-open',
       'not JSON',
     ],
+    [
+      'There is no such scenario “course/06-hole”: did you mean “course/06-holes”?',
+      'scenarios.html#if-a-file-or-a-link-does-not-open',
+      'no such scenario',
+    ],
     ['Port 8080 is taken. Set PORT to another one.', 'commands.html#usage', 'is taken'],
     ['how do I print a handout?', 'presenting.html#handouts-and-links', 'print a handout'],
     ['suported brows', 'getting-started.html#supported-browsers', 'Firefox'],

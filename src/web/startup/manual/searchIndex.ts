@@ -75,9 +75,9 @@ export function createSearch(sections: readonly Section[]): (query: string) => S
 function findQuotedRow(passages: readonly Passage[], query: string): Passage | undefined {
   const text = query.toLowerCase();
   const isQuoted = ({ label = '' }: Passage): boolean => {
-    // A label may end in a placeholder or in other names, as in "--seed N" or "SD-P2c (I7)".
-    const name = label.replace(/( \(.*\)|(?<=^--\S+) .*)$/, '').toLowerCase();
-    return /^(--|\w{2,}[ -])\S{3}/.test(name) && text.includes(name);
+    // Only a label's first sentence counts, without the end of "--seed N" or "SD-P2c (I7)".
+    const name = label.replace(/(\. .*| \(.*\)|(?<=^--\S+) .*)$/, '').toLowerCase();
+    return /^(--|\w{2,}[ -]).{3}/.test(name) && text.includes(name);
   };
   return greatest(passages.filter(isQuoted), ({ label = '' }) => label.length);
 }
