@@ -80,8 +80,8 @@ const RUNS = [
 
 /** The share of late frames varies too much for one visit to tell two builds apart. */
 const LESSON_VISITS = 3;
-/** A page has only one first Put, and takes its first steps only once. */
-const FIRST_VISITS = 5;
+/** A page has only one first Put. */
+const PUT_VISITS = 5;
 
 const LESSONS = [
   ['cluster, phone', 'course/02-two-phases', PHONE],
@@ -139,11 +139,11 @@ const ownAddress = await serve(ownDist ?? (await buildPage()));
 const otherAddress = await serve(otherDist);
 const browser = await chromium.launch(launchOptions(recordedBrowser()));
 if (parts.includes('steps')) {
-  const costs = await compareFirstSteps(browser, [ownAddress, otherAddress], FIRST_VISITS);
+  const costs = await compareFirstSteps(browser, [ownAddress, otherAddress]);
   printComparison('first steps, ms', costs);
 }
 if (parts.includes('put')) {
-  const costs = await compareFirstPuts(browser, [ownAddress, otherAddress], LAPTOP, FIRST_VISITS);
+  const costs = await compareFirstPuts(browser, [ownAddress, otherAddress], LAPTOP, PUT_VISITS);
   printComparison('empty sandbox', costs);
 }
 for (const [name, scenario, viewport] of parts.includes('playback') ? RUNS : []) {

@@ -25,8 +25,9 @@ export interface StepCosts {
 export interface OpenRun {
   readonly page: Page;
   measure(view: View, samples: number): Promise<StepCosts>;
-  /** Clicks *Step* `count` times, and returns the mean cost. */
-  measureSteps(view: View, count: number): Promise<CpuMs>;
+  show(view: View): Promise<unknown>;
+  step(): Promise<CpuMs>;
+  hasMoved(): Promise<boolean>;
 }
 
 const VIEWPORT = { width: 1440, height: 900 };
@@ -68,15 +69,10 @@ export async function openRun(
   return {
     page,
     measure: (view, samples) => measureView(page, gate, length, view, samples),
-    async measureSteps(view, count) {
-      await showView(page, gate, view);
-      await gate.renderFrames(IDLE_FRAMES);
-      const costs: CpuMs[] = [];
-      for (let i = 0; i < count; i++)
-        costs.push(await gate.press(toButton('Step')), ...(await gate.renderFrames(SETTLE_FRAMES)));
-      if (count > 0 && (await atStart.count()) > 0) throw new Error('The run did not advance.');
-      return sum(costs) / count;
-    },
+    show: (view) => showView(page, gate, view).then(() => gate.renderFrames(IDLE_FRAMES)),
+    step: async () =>
+      (await gate.press(toButton('Step'))) + sum(await gate.renderFrames(SETTLE_FRAMES)),
+    hasMoved: async () => (await atStart.count()) === 0,
   };
 }
 
