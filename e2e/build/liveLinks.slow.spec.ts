@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findLesson } from '#engine/scenario/course/course';
 import { isTourScenario, TOUR_TITLE } from '#engine/scenario/course/tour';
+import { says } from '../../src/testing/captions.testkit.ts';
 import { CHECKOUT_DIR } from '../support/installedPackage.ts';
 import { Paxoscope } from '../support/paxoscope.ts';
 import { expect, test } from '../support/test.ts';
@@ -53,8 +54,9 @@ for (let part = 0; part < PARTS; part++)
             .toContain((view === 'stage' && deck) || readTitle(file));
         }
         if (run) {
-          const caption = text === 'Be the network' ? 'You are the network' : text;
-          await expect(new Paxoscope(page).narration).toContainText(caption.replace(/\s+/g, ' '));
+          const title = text.replace(/\s+/g, ' ');
+          const caption = title === 'Be the network' ? says.networkIntroduced() : title;
+          await expect(new Paxoscope(page).narration).toContainText(caption);
         }
         await expect(page.getByRole('alert')).toHaveCount(0);
       });
