@@ -325,6 +325,6 @@ test.each([
     start(run, 1, 'x');
     const { store, playback } = run.session;
     while (store.getState().trace.attempts.length < count) playback.step();
-    expect(JSON.stringify(run.model('messages')).match(/\w+ tries,/g)).toEqual([text]);
+    expect(JSON.stringify(run.model('messages').story).match(/\w+ tries,/g)).toEqual([text]);
   },
 );
