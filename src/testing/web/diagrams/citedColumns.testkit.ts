@@ -13,7 +13,7 @@ import { layOutSandboxTimeline } from './sandboxPicture.testkit.ts';
  * columns. Returns null for the *Messages* view, which has none.
  */
 export const layOutShownColumns = ({ session }) =>
-  layOutSandboxTimeline(session, SCREENS.laptop).columns;
+  layOutSandboxTimeline(session, SCREENS.laptop).columns ?? null;
 
 /**
  * Returns an error message for each message that the caption cites but the timeline's columns do
