@@ -40,7 +40,7 @@ const STEPS_WITHOUT_REST = 60;
 /**
  * When a forecast is simulated. `ifKnown` only returns one that exists, and `always` simulates one
  * if necessary. So does `forSteps`, which also looks a little ahead in a run that does not become
- * idle, such as a duel, because *Step* goes on where playback rests.
+ * idle, such as a livelock, because *Step* goes on where playback rests.
  */
 export type ForecastUse = 'ifKnown' | 'always' | 'forSteps';
 

@@ -11,8 +11,8 @@ import { layOutSandboxTimeline, PICTURE_BOXES } from '#testing/web/diagrams/sand
 
 const RUNS = {
   ...LECTURE_RUNS,
-  // Playback rests in a duel after every few events, but steps go on.
-  duel: () => playUnhealthyRun('duel', 'basic', 0.2),
+  // A livelock has no end to simulate ahead to.
+  livelock: () => playUnhealthyRun('livelock', 'multi', 1),
 };
 
 async function open(name) {
@@ -36,7 +36,7 @@ async function countStepsInRound(name) {
 test.each([
   ['Put', 1],
   ['takeover', 1],
-  ['duel', 1],
+  ['livelock', 1],
   ['catch-up', 2],
   ['contest', 2],
 ])(
