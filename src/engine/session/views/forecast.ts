@@ -80,7 +80,7 @@ export function getForecast(
   return attempt.forecast;
 }
 
-/** Whether the user has stepped back from `start`, but not to before its request or far from it. */
+/** Whether `start` lies shortly after `now` in the same request, as it does after *Step back*. */
 const isLaterInRequest = (start: RunSource, now: RunSource): boolean =>
   start.trace.messages === now.trace.messages &&
   start.snapshot.facts.calls.length === now.snapshot.facts.calls.length &&
