@@ -266,6 +266,33 @@ test('an exported log cuts a long value where the screen does', async ({ page, c
   expect(laterLines).toEqual(Array(3).fill(expect.stringMatching(/^W+…$/)));
 });
 
+for (const [form, [key, newKey], marks] of [
+  ['a list', ['city', 'name'], ['(old)', 'name', '(missing)']],
+  ['a table', ['a', 'b'], ['old', '–', 'old']],
+])
+  test(`an exported log marks a stale store that is ${form}`, async ({ page, context }) => {
+    const scope = new Paxoscope(page);
+    await page.goto('./#view=sandbox');
+    async function put(name, value) {
+      await page.getByRole('textbox', { name: 'Key' }).fill(name);
+      await page.getByRole('textbox', { name: 'Value' }).fill(value);
+      await scope.button('Put').click();
+      await scope.toEnd();
+    }
+    await put(key, 'x');
+    await scope.button('Crash server S3').click();
+    await put(key, 'y');
+    await put(newKey, 'z');
+    await scope.button('Share').click();
+    const { path } = await take(page, 'Log as SVG');
+    const alone = await context.newPage();
+    await alone.goto(pathToFileURL(path).href);
+    const stale = await alone.locator('text[font-style="italic"]').allTextContents();
+    expect(stale.slice(stale.indexOf('x'))).toEqual(['x', ...marks]);
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('gridcell', { name: 'S3, key/value' })).toHaveText(`${key}: x`);
+  });
+
 test('without its embedded font, no text of a picture collides or is cut off', async ({
   page,
   context,

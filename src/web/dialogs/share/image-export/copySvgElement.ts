@@ -137,6 +137,7 @@ export function getFontAttributes(style: CSSStyleDeclaration): SvgAttributes {
     'font-family': withPortableFallback(read('font-family')),
     'font-size': Number.parseFloat(read('font-size')) || 12,
     ...(read('font-weight') !== '400' && { 'font-weight': read('font-weight') || 400 }),
+    ...(read('font-style') === 'italic' && { 'font-style': 'italic' }),
     ...(anchor !== '' && anchor !== 'start' && { 'text-anchor': anchor }),
     ...(isPrecise && { 'text-rendering': 'geometricPrecision' }),
     // SVG has no attribute for this, so the image's stylesheet applies it.

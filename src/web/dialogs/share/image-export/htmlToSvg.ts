@@ -47,9 +47,13 @@ export function htmlToSvg(
   if (isForScreenReaders || !isInView(box, context.area)) return [];
   const own = boxToSvg(style, toBox(box, context), context.patterns);
   const within = getClipInside(style, box, limit);
+  // The stylesheet draws this attribute, and only a text node can be measured.
+  const drawnText = element.getAttribute('data-drawn-text');
+  if (drawnText) element.append(drawnText);
   const inside = getChildrenInPaintOrder(element).flatMap((node) =>
     convertNode(node, element, context, within),
   );
+  if (drawnText) element.replaceChildren();
   const all = [...own, ...inside, ...convertPseudoElement(element, box, context)];
   const opacity = Number(style.opacity || 1);
   return opacity === 1 || all.length === 0 ? all : [createSvgNode('g', { opacity }, all)];
