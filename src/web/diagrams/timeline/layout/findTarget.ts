@@ -30,8 +30,8 @@ export function getBandTarget({ band, isOpen }: PlacedBand): TimelineTarget | nu
 
 /**
  * Returns the click target under the pointer in the timeline, or null. In order of priority, this
- * is a column, a round's title, the middle of a gap on a lane, the message whose label is under the pointer, the nearest arrow, or
- * a server's or client's lane.
+ * is a column, a round's title, the middle of a gap on a lane, the message whose label is under the
+ * pointer, the nearest arrow, or a server's or client's lane.
  */
 export function findTarget(
   layout: TimelineLayout,
