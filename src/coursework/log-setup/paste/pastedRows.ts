@@ -111,6 +111,17 @@ function splitLine(line: string, hasNumberedNames: boolean): Row {
   );
 }
 
+/**
+ * Removes the bars at the edges of a table. In a table without such edges, a bar at the start of a
+ * line follows a hole, so the lines are judged together.
+ */
+function removeEdges(lines: readonly string[]): readonly string[] {
+  const barred = lines.filter((line) => line.includes('|'));
+  const hasEdges =
+    barred.every((line) => /^ *\|/.test(line)) && barred.some((line) => /\| *$/.test(line));
+  return hasEdges ? lines.map((line) => line.replace(/^ *\||\| *$/g, '')) : lines;
+}
+
 function splitSeparatedLines(lines: readonly string[]): Row[] {
   const written = lines.filter((line) => !isBlank(line));
   // The numbers in `1: red, 2: blue` are ballots, unless they count the rows.
@@ -152,6 +163,6 @@ export function splitPastedRows(text: string): PastedRows {
       `In “${remark}”, the word in brackets could be a remark or a value. Delete the word or its brackets.`,
     );
   const isSpaced = !lines.some((line) => findSeparator(line));
-  const rows = isSpaced ? splitSpacedLines(lines) : splitSeparatedLines(lines.map(stripBars));
+  const rows = isSpaced ? splitSpacedLines(lines) : splitSeparatedLines(removeEdges(lines));
   return { title: title || null, rows, isSpaced };
 }

@@ -86,6 +86,9 @@ test.each([
   ['S1: a=$1, b=$2', 'a=$1,b=$2 /  / '],
   ['S1: x<-3, y := 4', 'x=3,y=4 /  / '],
   ['S1: , red', ',red /  / '],
+  ['S1  | S2   | S3\nred | red  | red\n    | blue |', 'red / red,blue / red'],
+  ['red | blue | x\n    | blue |\nred | blue | x', 'red,blue,x / ,blue / red,blue,x'],
+  ['| red | blue\n| red |\n| | blue', 'red,blue / red / ,blue'],
   // The rows of release 3.1.0
   ['put(a, 1), ______, ______, append(a, 2)', 'a=1,,,a+=2 /  / '],
   ['put(a, 1) _ - append(a, 2)', 'a=1,,,a+=2 /  / '],
