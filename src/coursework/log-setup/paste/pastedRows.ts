@@ -54,8 +54,8 @@ function removeRules(allLines: readonly string[]): string[] {
   // A line such as `| - | - |` or `--- ---` can also be a server that holds nothing.
   const isRule = (line = '', i = 0): boolean =>
     UNDERLINE.test(line) &&
-    (/[+=:]|-\||^ *-+ *$/.test(line) ||
-      (/\|.*---/.test(line) && !lines[i - 2]?.includes('|')) ||
+    (/[+=:]|--\||^ *-+ *$/.test(line) ||
+      (/-\||\|.*---/.test(line) && !lines[i - 2]?.includes('|')) ||
       looksLikeHeading(splitAlone(stripBars(lines[i - 1] ?? ''))));
   return lines.filter(
     (line, i) =>

@@ -89,6 +89,7 @@ test.each([
   ['S1  | S2   | S3\nred | red  | red\n    | blue |', 'red / red,blue / red'],
   ['red | blue | x\n    | blue |\nred | blue | x', 'red,blue,x / ,blue / red,blue,x'],
   ['| red | blue\n| red |\n| | blue', 'red,blue / red / ,blue'],
+  ['|S1|S2|S3|\n|-|-|-|\n|x|x|x|\n|-|-|-|\n|y|y|-|', 'x,,y / x,,y / x'],
   // The rows of release 3.1.0
   ['put(a, 1), ______, ______, append(a, 2)', 'a=1,,,a+=2 /  / '],
   ['put(a, 1) _ - append(a, 2)', 'a=1,,,a+=2 /  / '],
