@@ -33,6 +33,7 @@ export interface PastedRows {
 const BEGINS_WITH_SERVER = new RegExp(String.raw`^[\s|,;"]*${SERVER_NAME}`, 'u');
 const BEGINS_WITH_NAME = new RegExp(String.raw`^[\s|,;"]*${MARKED_NAME}`, 'u');
 const NAME_AND_CELL = new RegExp(`^(${MARKED_NAME}|${SERVER_NAME}(?= )) *(.*)$`, 'u');
+const NAME_ALONE = new RegExp(`^(?:${MARKED_NAME}|${SERVER_NAME})$`, 'u');
 const BULLET = new RegExp(String.raw`^ *[-*•](?=\s+(?:${MARKED_NAME}|${SERVER_NAME}))\s+`, 'u');
 const NAME_AND_REMARK = new RegExp(String.raw`${SERVER_NAME} \(\p{L}{2,}\)`, 'u');
 const NAME_AND_EQUALS = new RegExp(`^( *${SERVER_NAME}) = `, 'u');
@@ -112,6 +113,28 @@ function splitLine(line: string, hasNumberedNames: boolean): Row {
 }
 
 /**
+ * Refuses a row such as `S2: | blue` beside `S1: red | blue`. The separator after its name could
+ * end the name, or an empty first slot.
+ */
+function checkFirstSlots(lines: readonly string[], rows: readonly Row[]): void {
+  const named = lines.flatMap((line, i) => {
+    const [separator, row = []] = [findSeparator(line), rows[i]];
+    if (!separator || !NAME_ALONE.test(row[0] ?? '') || looksLikeHeading(row)) return [];
+    const parts = splitCellsAt(line, separator).map(unquote);
+    const mayHaveHole = parts[0] === row[0] && parts[1] === row[1] && row.slice(1).some(Boolean);
+    return { line, separator, mayHaveHole, hasCellAtName: parts[0] !== row[0] };
+  });
+  const unclear = named.find(
+    ({ separator, mayHaveHole }) =>
+      mayHaveHole && named.some((it) => it.hasCellAtName && it.separator === separator),
+  );
+  if (unclear)
+    throw new PasteError(
+      `The row “${unclear.line.trim().replace(/\s+/g, ' ')}” could begin with a hole. Write _ for the hole, or delete the separator after the name.`,
+    );
+}
+
+/**
  * Removes the bars at the edges of a table. In a table without such edges, a bar at the start of a
  * line follows a hole, so the lines are judged together.
  */
@@ -127,6 +150,7 @@ function splitSeparatedLines(lines: readonly string[]): Row[] {
   // The numbers in `1: red, 2: blue` are ballots, unless they count the rows.
   const numbers = written.flatMap((line) => /^ *(\d+):(?!.*\d: )/.exec(line)?.[1] ?? []);
   const rows = lines.map((line) => splitLine(line, numbers.length > 1 && isCounting(numbers)));
+  checkFirstSlots(lines, rows);
   if (looksLikeHeading(rows[0] ?? [])) return rows;
   const firsts = rows.flatMap(([first]) => first ?? []);
   const isName = (cell: string): boolean =>
