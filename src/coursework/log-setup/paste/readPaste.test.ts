@@ -131,6 +131,7 @@ test.each([
   ['slot,1\nS1,red,blue\nS2,red', 'more cells than the heading'],
   ['S1: red, put(a,1\nS2: red', 'S1, slot 2 would be “put(a,1”. This cannot be read.'],
   ['{1->A, 1->B}', 'must list each slot once'],
+  ['S1: [red blue]\nS2: [red blue]', '“[red blue]” could be one value or several slots'],
   ['S1: red | blue\nS2:     | blue', 'The row “S2: | blue” could begin with a hole'],
   ['S1 red, blue\nS2 , blue', 'could begin with a hole'],
   ['A\nA\nA\nA\nA\nA', 'The rows do not fit.'],

@@ -128,14 +128,17 @@ function getOwner(text: string): number {
   return (typeof cell !== 'string' && cell?.ballot?.server?.number) || 0;
 }
 
-/** Refuses a row such as `red blue` that is one cell, if its words are values elsewhere. */
+/**
+ * Refuses a row such as `red blue` that is one cell, if it stands between brackets like a list or
+ * if its words are values elsewhere.
+ */
 function checkPhrases(rows: readonly Row[]): void {
   for (const [text = '', ...others] of rows.map(trimRow))
     if (
       others.length === 0 &&
       isPhrase(getValue(text) ?? '') &&
       !/["“]/.test(text) &&
-      hasWordElsewhere(text, rows.flat())
+      (isPhrase(openBrackets(text) ?? '') || hasWordElsewhere(text, rows.flat()))
     )
       throw refusePhrase(text);
 }
