@@ -151,6 +151,7 @@ test.each([
     'The table replaced the grid. “Quiz” was read as a title, the first row as a heading, each column as a server, and the number 134 as slot 1. There are 5 servers.',
   ],
   ['S2: red blue', 'The paste changed S2. Spaces were read as separating slots.'],
+  ['S2: [red, blue]', 'The paste changed S2.'],
 ])('says what it assumed about %j', (text, note) => {
   expect(paste(text).note).toBe(note);
 });

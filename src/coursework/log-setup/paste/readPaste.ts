@@ -210,7 +210,7 @@ function readLog(pasted: string, target: PasteTarget): PastedLog {
   const note = describePaste({
     ...{ isWhole, title, hasHeading, isTurned, names, servers, slotName },
     firstSlot: { pasted: base, own: first },
-    isSplitAtSpaces: isSpaced && !slots && rows.some((row) => trimRow(row).length > 1),
+    isSplitAtSpaces: isSpaced && !slots && table.rows.some((row) => trimRow(row).length > 1),
     hasShiftedOwners: countsFromZero && owner > 0,
     newSize: size !== target.size || (isWhole && size > rows.length) ? size : null,
   });
