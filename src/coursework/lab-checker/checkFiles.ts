@@ -176,17 +176,15 @@ function parseFiles(
   const asJson = files.some(mayHoldJson) ? parseAsJson() : null;
   if (asJson && isRecognized(asJson.result)) return asJson;
   let best = null as ParsedFiles | null;
-  // Patterns that were written for another log are only a guess at the order of this log's fields,
-  // so a built-in format that understands as many lines replaces them.
-  const isGuess = ({ patterns }: ParsedFiles) => parseLineRules(patterns ?? '').structs.size > 0;
-  for (const patterns of [...candidatePatterns, ...LINE_RULE_PRESETS.map(({ rules }) => rules)]) {
+  // Patterns that name the fields of another log's structs would be a guess at this log's order.
+  const candidates = candidatePatterns.filter((it) => parseLineRules(it).structs.size === 0);
+  for (const patterns of [...candidates, ...LINE_RULE_PRESETS.map(({ rules }) => rules)]) {
     const parsed = parseWith(patterns);
     if (!parsed.result.ok && parsed.result.isOptionWrong && !best?.result.ok) best = parsed;
-    const gain = countUnderstood(parsed.result) - countUnderstood(best?.result);
-    if (gain > 0 || (gain === 0 && best && isGuess(best))) best = parsed;
-    const isPreset = !candidatePatterns.includes(patterns);
+    if (countUnderstood(parsed.result) > countUnderstood(best?.result)) best = parsed;
+    const isPreset = !candidates.includes(patterns);
     if (isPreset && understandsMostLines(parsed.result)) break;
-    if (best?.result.ok && countNotUnderstood(best.result.lineStats) === 0 && !isGuess(best)) break;
+    if (best?.result.ok && countNotUnderstood(best.result.lineStats) === 0) break;
   }
   // If nothing is recognized, the reason is why the text is not JSON.
   return best ?? asJson ?? parseAsJson();

@@ -70,6 +70,12 @@ describe('a log that decides two values, with the ballot first,', () => {
     const candidatePatterns = ['AcceptArgs {Seq N V}'];
     expect(check(TWO_VALUES, { candidatePatterns }).verdict).toBe('inconclusive');
   });
+
+  test('is not settled by the patterns for another log, even if they understand more lines', () => {
+    const text = TWO_VALUES.replaceAll(/PrepareReply \{.*\}/g, 'PrepareReply {true -1 <nil>}');
+    const candidatePatterns = ['PrepareReply {OK Na Va}\nAcceptArgs {Seq N V}'];
+    expect(check(text, { candidatePatterns }).reasons).toMatchObject([{ code: 'field-order' }]);
+  });
 });
 
 test('only a run whose verdict depends on the order asks for it', () => {
