@@ -166,6 +166,28 @@ test('a value has one colour in both runs, and the page keeps its colours', SLOW
   expect([run.state(), runs[0].end, runs[1].end].map(getStyles)).toEqual([styles, styles, styles]);
 });
 
+const LONG_VALUES = [100, 101].map((number) => `the order number ${number} is paid in full`);
+
+test('two long values that are shortened alike still differ', () => {
+  const run = openAfterPuts([LONG_VALUES[0]]);
+  run.session.playback.seek(0);
+  run.send('put', LONG_VALUES[1]);
+  expect(run.compare().heading).toMatch(/^Instance 0 gets a=.* above, and another value below\.$/);
+});
+
+test('a stale read differs from a current one that is shortened alike', SLOW, () => {
+  const run = openAfterPuts([LONG_VALUES[0]]);
+  run.act({ type: 'rules', broken: ['local-read'] });
+  run.act({ type: 'crash', node: 3 });
+  run.send('put', LONG_VALUES[1]);
+  run.finish();
+  run.act({ type: 'restart', node: 3 });
+  run.send('get', '', 0, [3]);
+  expect(run.compare('bugs').heading).toMatch(
+    /^C1’s “get a” gets “the .*” above, and another value below\./,
+  );
+});
+
 test('a long run is replayed in many chunks, with growing progress', SLOW, () => {
   const run = openRunToCompare();
   run.act({ type: 'crash', node: 3 });

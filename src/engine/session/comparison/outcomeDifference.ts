@@ -44,14 +44,14 @@ export function findOutcomeDifference(runs: Pair<PlayedRun>): OutcomeDifference 
   const used = sort(union(...ends.map(({ facts }) => keysFrom(facts.instances, 0))), ascending);
   const allSlots = used
     .filter((slot) => !isJsonEqual(...mapPair(ends, (end) => listChosen(end, slot).toSorted())))
-    .map((slot) => ({ slot, results: nameChosen(runs, slot) }))
-    .filter(({ results }) => isDifferent(results));
+    .map((slot) => ({ slot, results: nameChosen(runs, slot) }));
   const allAnswers = pairCalls(ends)
     .map((calls) => ({
       call: calls[0],
+      returned: mapPair(calls, ({ result }) => result || null),
       results: mapPair(calls, (call, _, side) => nameAnswer(call, runs[side])),
     }))
-    .filter(({ results }) => isDifferent(results));
+    .filter(({ returned, results }) => isDifferent(returned) || isDifferent(results));
   // What only the finished run is known to get is worth saying if nothing else differs.
   const hasKnown = [...allSlots, ...allAnswers].some(({ results }) => isKnown(results));
   const slots = hasKnown
@@ -85,8 +85,10 @@ export function findOutcomeDifference(runs: Pair<PlayedRun>): OutcomeDifference 
   };
 }
 
+/** Says what differs between the runs. Two long values may be shortened to the same words. */
 function contrast(subject: string, [upper, lower]: Results): string {
-  const parts = [upper && `${upper} above`, lower && `${lower} below`];
+  const other = lower === upper ? 'another value' : lower;
+  const parts = [upper && `${upper} above`, other && `${other} below`];
   return `${subject} ${parts.filter(Boolean).join(', and ')}.`;
 }
 
