@@ -49,6 +49,9 @@ test.each([
   ['S1 ignores an accept, and accepts x.', 'S1 ignores a P2A, and accepts x.'],
   ['S1’s promise is above its previous promise.', 'S1’s P1B is above its previous promise.'],
   ['S1 promises 1.S2, and prepares ballot 2.S1.', 'S1 promises 1.S2, and prepares ballot 2.S1.'],
+  ['The promise is not saved to disk', 'The promise is not saved to disk'],
+  ['No vote below the promise', 'No vote below the promise'],
+  ['the promise from S2, and the promises', 'the P1B from S2, and the P1Bs'],
   ['2 “accepted” messages and 3 prepares', '2 P2Bs and 3 P1As'],
 ])('“%s” becomes “%s”', (text, numbered) => {
   expect(translateVocabulary(text, 'numbered')).toBe(numbered);
