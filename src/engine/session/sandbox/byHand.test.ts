@@ -101,3 +101,22 @@ test('the captions say which slot waits, and what a new leader proposes', () => 
     'S3 has P1Bs from S1 and S3, and leads. It fills slot 1 with a no-op and adopts a=x in slot 2.',
   );
 });
+
+test('a filler that a bug makes up is not said to have been overlooked', () => {
+  const { session, put, deliver, caption } = openMulti({ clerks: 2 });
+  session.actions.perform({ type: 'rules', broken: ['made-up-filler'] }, '');
+  takeOver(session);
+  for (const client of [0, 1]) {
+    put(client);
+    deliver(({ kind, to }) => kind === 'request' && to === 2);
+  }
+  deliver(({ kind, to, slot }) => kind === 'p2a' && to === 3 && slot === 2);
+  pressNodeButton(session, 3);
+  deliver(({ kind, to }) => kind === 'p1a' && to === 1);
+  deliver(({ kind }) => kind === 'p1b');
+  deliver(({ kind, from, to, slot }) => kind === 'p2a' && from === 3 && to === 1 && slot === 1);
+  deliver(({ kind, from }) => kind === 'p2b' && from === 1);
+  expect(caption()).toBe(
+    'The majority that elected S3 did not report a=x, so nil is now decided in slot 1.',
+  );
+});

@@ -7,7 +7,7 @@ import {
   nameNewValue,
   nameValue,
 } from '#protocols/shared/ruleText';
-import { NO_OP, type Value } from '#protocols/shared/value';
+import type { Value } from '#protocols/shared/value';
 import type { RuleFacts } from '#simulator/actor';
 import { type Address, formatAddress } from '#simulator/address';
 import { cite, type Statement } from '../../narration/facts/evidence.ts';
@@ -67,20 +67,20 @@ function describeTakeover(
 }
 
 /**
- * Returns a value that some server still holds in a slot which the leader filled with a no-op when
- * it was elected, or null if there is none.
+ * Returns another value that some server still holds in a slot which the leader filled as a hole
+ * when it was elected, or null if there is none.
  */
 function findUnreported(state: SessionState, leader: Address, slot: number): Value | null {
   const { trace, eventIndex, records, snapshot } = state;
   const won = trace.notables.findLast(
     (one) => one.kind === 'lead' && one.server === leader && one.eventIndex <= eventIndex,
   );
-  const isFilled = records
+  const filling = records
     .recordAt(won?.eventIndex ?? 0)
-    ?.explanations.some(({ rule, because }) => rule === 'leader.fillGap' && because.slot === slot);
-  if (!isFilled) return null;
+    ?.explanations.find(({ rule, because }) => rule === 'leader.fillGap' && because.slot === slot);
+  if (!filling) return null;
   const held = snapshot.world.nodes.map(({ address }) => getLogCell(snapshot, address, slot).value);
-  return held.find((value) => value !== null && value !== NO_OP) ?? null;
+  return held.find((value) => value !== null && value !== filling.because.value) ?? null;
 }
 
 /**
