@@ -1,12 +1,14 @@
 // @vitest-environment happy-dom
 
 import { beforeEach, describe, expect, test } from 'vitest';
+import { startOver } from '#engine/session/sandbox/newRun';
 import {
   deliverEvents,
   fillStorage,
   openOtherTab,
   openTab,
   reload,
+  reloadSlowly,
 } from '#testing/web/startup/tab.testkit';
 import { perform, readLesson } from '#testing/web/startup/uses.testkit';
 import { updatePlaylist } from '../course/playlistEditing.ts';
@@ -215,6 +217,18 @@ describe('a typed log', () => {
     expect(listStored()).toHaveLength(1);
     await use(await reload(tab), 'clickServer', 'startOver', 'startOver');
     expect(listStored()).toEqual(['(A 1.S2, B 1.S2)', '(A 1.S2, B 1.S2): restart S1']);
+  });
+
+  test('keeps its other branches if it is begun again while it is being replayed', async () => {
+    const first = await openWith(['setUpLog', 4], 'end', ['clickLane', 3], ['showBranch', 0]);
+    const [[key, record]] = Object.entries(localStorage).filter(([key]) => key.includes('.run.'));
+    expect(first.state().branches).toHaveLength(2);
+    const tab = await reloadSlowly(first);
+    expect(tab.state().work).not.toBeNull();
+    startOver(tab.session);
+    await tab.finishReplay();
+    await tab.rest();
+    expect(localStorage.getItem(key)).toBe(record);
   });
 
   test('is not stored when it is only opened from a link', async () => {

@@ -257,7 +257,8 @@ export function createRunTracker(
     saveLeft(isKept);
     if (left === next) return;
     // A typed log that is begun again before any action keeps its record, so it is listed once.
-    if (isNew && isStartedAgain && !isDeleted(left) && hasOnlyTypedLog())
+    // The record of a partly replayed run may have branches that are not loaded yet.
+    if (isNew && isStartedAgain && !left.isPartial && !isDeleted(left) && hasOnlyTypedLog())
       Object.assign(next, { id: left.id, revision: left.revision, ownSteps: left.ownSteps });
     const [reopen, ui] = [session.keepRun(), exercise.ui.getState()];
     const isInStorage = left.revision !== null && (left.isPartial || session.isPartlyLoaded());
