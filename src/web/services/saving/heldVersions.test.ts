@@ -169,6 +169,18 @@ describe('a version that is no longer stored', () => {
   });
 });
 
+test('a tab’s own edits of a playlist never mark it', async () => {
+  const { session } = await openTab('#view=stage&scenario=course/06-holes&slide=3');
+  const marked = [];
+  session.sharing.saving.subscribe(({ held }) => marked.push(...held));
+  for (const title of ['Week 5', 'Week 6'])
+    updatePlaylist(session, { title, slides: session.order.getState().slides });
+  expect([marked, listStored('draft')]).toEqual([[], ['Week 6']]);
+  fillStorage();
+  updatePlaylist(session, { title: 'Week 6 and 7', slides: session.order.getState().slides });
+  expect([marked, session.sharing.saving.getState().unsaved.length]).toEqual([[], 1]);
+});
+
 describe('Delete removes only the version of its row', () => {
   test('if this tab shows another version', async () => {
     const [, tab] = await openDiverged();
