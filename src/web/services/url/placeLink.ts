@@ -8,6 +8,7 @@ import { encodeEditedLesson, hasWrittenSlides } from '../drafts/editedLesson.ts'
 import type { PageSession } from '../pageSession.ts';
 import { toSharedPlaylist } from './privateParts.ts';
 import { formatResume } from './resumeOption.ts';
+import { WITHHELD_SOLUTION } from './runLinks.ts';
 import { createRunHash } from './urlHash.ts';
 import { createHash, getDetailsUrlOptions, getDrawingUrlOptions } from './urlOptions.ts';
 
@@ -72,6 +73,7 @@ function linkToSlide(
 ): PlaceLink {
   let deck = lesson ? `scenario=${lesson}` : `playlist=${name}`;
   if (!lesson && !name) {
+    if (page.sharing.withholdsLesson()) return WITHHELD_SOLUTION;
     const shared = toSharedPlaylist(page, { title, slides });
     const link = encodePlaylistLink(serializePlaylist(shared));
     if (!link.ok) return link;

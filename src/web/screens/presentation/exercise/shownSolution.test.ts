@@ -1,16 +1,23 @@
 // @vitest-environment happy-dom
 
-import { expect, test, vi } from 'vitest';
+import { createElement } from 'react';
+import { flushSync } from 'react-dom';
+import { createRoot } from 'react-dom/client';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { encodeHomeworkLink } from '#engine/scenario/exercise/homework';
 import { decodeScenario } from '#engine/scenario/format/index';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { openOtherTab, openTab, reload } from '#testing/web/startup/tab.testkit';
 import { perform } from '#testing/web/startup/uses.testkit';
 import { getEmbedChoices } from '../../../dialogs/share/embedSnippet.ts';
+import { SessionProvider } from '../../../hooks/useSession.ts';
+import { updatePlaylist } from '../../../services/course/playlistEditing.ts';
+import { getPresentedPlaylist } from '../../../services/course/playlists.ts';
 import { encodePlaceLink } from '../../../services/url/placeLink.ts';
 import { hasPrivateParts } from '../../../services/url/privateParts.ts';
 import { saveSlides } from '../deck/pptx/saveSlides.tsx';
 import { slideSaving } from '../deck/slideSaving.ts';
+import { SharePlaylistButtons } from '../lecture/SharePlaylistButtons.tsx';
 
 const FILE = JSON.stringify({
   format: 'paxoscope/1',
@@ -133,6 +140,30 @@ test.each([
     expect(await listShared(tab)).toHaveLength(4);
   },
 );
+
+test('Arrange gives no link to a lesson that plays the solution', { tags: ['slow'] }, async () => {
+  const tab = await openInTab();
+  await perform(tab, 'solution', 3);
+  await show(tab, 'sandbox');
+  await tab.session.screens.showEditor();
+  await perform(tab, 'caption');
+  const { session } = await show(tab, 'stage');
+  const playlist = getPresentedPlaylist(session);
+
+  const page = document.createElement('div');
+  const root = createRoot(page);
+  onTestFinished(() => root.unmount());
+  const buttons = createElement(SharePlaylistButtons, { playlist });
+  flushSync(() => root.render(createElement(SessionProvider, { value: session }, buttons)));
+  flushSync(() => page.querySelectorAll('button')[1].click());
+  expect(page.querySelector('input').value).toBe('');
+  expect(page.textContent).toMatch(/Cannot create a link: .* leave solutions out\.$/);
+
+  updatePlaylist(session, { ...playlist, title: 'Week 5' });
+  expect(await listShared(tab)).toEqual([]);
+  session.sharing.includesPrivateParts.setState(true);
+  expect(encodePlaceLink(session).hash).toContain('order=');
+});
 
 test('a lesson whose slides end before the shown solution is shared without it', async () => {
   const tab = await openInTab();

@@ -11,6 +11,7 @@ import { serializePlaylist } from '../../../services/course/playlists.ts';
 import { createExportFileName } from '../../../services/saving/sessionExport.ts';
 import { getPageUrl } from '../../../services/url/pageUrl.ts';
 import { describePrivateParts, toSharedPlaylist } from '../../../services/url/privateParts.ts';
+import { WITHHELD_SOLUTION } from '../../../services/url/runLinks.ts';
 import { createPlaylistHash } from '../../../services/url/urlHash.ts';
 
 /** Saves the playlist as a file or copies a link to it. */
@@ -22,7 +23,9 @@ export function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPl
   const { link, status } = copied.playlist === playlist ? copied : { link: '', status: '' };
 
   async function copy(): Promise<void> {
-    const encoded = encodePlaylistLink(serializePlaylist(toSharedPlaylist(page, playlist)));
+    const encoded = page.sharing.withholdsLesson()
+      ? WITHHELD_SOLUTION
+      : encodePlaylistLink(serializePlaylist(toSharedPlaylist(page, playlist)));
     if (!encoded.ok)
       return setCopied({ playlist, link: '', status: `Cannot create a link: ${encoded.reason}.` });
     const address = getPageUrl(createPlaylistHash(encoded.text));
@@ -63,7 +66,7 @@ export function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPl
         value={link}
         onFocus={({ target }) => target.select()}
       />
-      {status && privateNote && <p>{privateNote}</p>}
+      {link && privateNote && <p>{privateNote}</p>}
       {status && <FileLinkNote />}
     </>
   );
