@@ -12,7 +12,7 @@ export function startSearchDialog(indexUrl: string): void {
   const list = document.getElementById('searchResults') as HTMLElement;
   const field = dialog.querySelector('input') as HTMLInputElement;
   const status = dialog.querySelector('[role="status"]') as HTMLElement;
-  let loading: Promise<ReturnType<typeof createSearch>> | undefined;
+  let loading: Promise<ReturnType<typeof createSearch> | null> | undefined;
   let selected = 0;
 
   function open(): void {
@@ -30,8 +30,10 @@ export function startSearchDialog(indexUrl: string): void {
 
   async function showResults(): Promise<void> {
     if (!loading) status.textContent = 'Loading…';
-    loading ??= fetch(indexUrl).then(async (response) => createSearch(await response.json()));
-    const search = await loading.catch(() => null);
+    loading ??= fetch(indexUrl)
+      .then(async (response) => createSearch(await response.json()))
+      .catch(() => null);
+    const search = await loading;
     if (!search) {
       loading = undefined;
       status.textContent =
@@ -68,7 +70,7 @@ export function startSearchDialog(indexUrl: string): void {
     const offset = KEY_OFFSETS[event.key];
     if (offset) select(selected + offset);
     else if (event.key === 'Enter')
-      void loading?.then(() => list.querySelectorAll('a')[selected]?.click(), showResults);
+      void (loading ?? showResults()).then(() => list.querySelectorAll('a')[selected]?.click());
     else return;
     event.preventDefault();
   });
