@@ -49,6 +49,10 @@ const AMBIGUOUS_FIELD = /^(is)?(accept(ed)?|promised?|prepared)$/;
 export const isStatusField = (name: string): boolean =>
   [OK_FIELD, ERROR_FIELD, STATUS_FIELD].some((names) => names.test(name));
 
+/** Whether a field of this name is a flag in which `true` means no. */
+export const isRejectField = (name: string): boolean =>
+  ERROR_FIELD.test(name) && !name.includes('err');
+
 function parseOkField(name: string, text: string): boolean | string | null {
   if (OK_FIELD.test(name)) return /^[01]$/.test(text) ? text === '1' : parseOkWord(text);
   if (ERROR_FIELD.test(name))

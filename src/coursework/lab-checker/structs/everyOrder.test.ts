@@ -50,7 +50,8 @@ function answer({ problem, choices }, messages, getOrder): string {
     V: 'value',
     Na: 'earlier ballot',
     Va: 'earlier value',
-    OK: 'outcome',
+    Reject: 'rejected',
+    OK: 'OK',
   };
   const label = Object.entries(labels)
     .flatMap(([field, word]) =>
@@ -106,6 +107,24 @@ testCases('a log gets its twin’s verdict in every order of its numbers', 30, a
     { numRuns },
   );
   expectEveryOutcome(tally, numRuns);
+});
+
+testCases('it does so too if true in a reply means no', 60, async (numRuns) => {
+  const tally = createTally();
+  await fc.assert(
+    fc.property(labs, fc.constantFrom(...FILTERS), (lab, filter) => {
+      const messages = playGoLab(lab).flatMap((message, i) => {
+        const { OK, ...fields } = message.fields;
+        if (!OK) return message;
+        const reply = (Reject) => ({ ...message, fields: { ...fields, Reject } });
+        // The independent lab logs no rejections, so some requests arrive twice and are rejected.
+        return i % 3 === 0 ? [reply(false), reply(true)] : reply(false);
+      });
+      compareWithTwin(messages.filter(filter), ({ fields }) => Object.keys(fields), tally);
+    }),
+    { numRuns },
+  );
+  if (numRuns >= 30) expect(Math.min(tally.ok, tally.violation)).toBeGreaterThan(0);
 });
 
 testCases('it does so too if each struct has an order of its own', 150, async (numRuns) => {

@@ -2,7 +2,7 @@ import { max } from 'd3-array';
 import { isEmptyValue } from '../runs/emptyValues.ts';
 import type { ImportedAction } from '../trace.ts';
 import type { LoggedCall, StructRow, UnnamedStruct } from './collectStructs.ts';
-import { type Layout, readField } from './layouts.ts';
+import { isRejection, type Layout, readField } from './layouts.ts';
 
 // Under the right layouts, a log's messages refer to each other. A vote repeats the instance and the
 // ballot of its request, and a decision has the instance and the value of some proposal. This file
@@ -41,7 +41,8 @@ const toKey = (...parts: readonly unknown[]) => parts.join('\n');
 function listReferences({ act, rows }: UnnamedStruct, layout: Layout): References {
   const [keys, contents]: [string[], string[]] = [[], []];
   // A rejection may carry another ballot than its request, and a start may never be proposed.
-  const usable = act === 'start' || act === 'reject' ? [] : rows.filter((it) => !it.isRejection);
+  const usable =
+    act === 'start' || act === 'reject' ? [] : rows.filter((it) => !isRejection(it, layout));
   const stride = Math.ceil(usable.length / SAMPLE_SIZE);
   for (const row of usable.filter((_, i) => i % stride === 0)) {
     const [seq, n, v, na, va] = ['Seq', 'N', 'V', 'Na', 'Va'].map((it) =>

@@ -51,7 +51,12 @@ const FIELDS = [
   { field: 'V', label: 'value', question: 'Which field is the value?' },
   { field: 'Na', label: 'earlier ballot', question: 'Which number is the earlier vote’s ballot?' },
   { field: 'Va', label: 'earlier value', question: 'Which field is the earlier vote’s value?' },
-  { field: 'OK', label: 'outcome', question: 'Which field is the outcome?' },
+  {
+    field: 'Reject',
+    label: 'rejected',
+    question: 'Does “true” mean that the request was rejected?',
+  },
+  { field: 'OK', label: 'OK', question: 'Which field is the outcome?' },
   { field: 'Err', label: 'error', question: 'Which field is the error?' },
 ];
 
@@ -122,11 +127,17 @@ function* combine([first, ...rest]: readonly Candidates[]): Generator<[UnnamedSt
 export function findFieldOrders(files: readonly TextFile[], rules: LineRules): FieldOrders {
   const { structs, calls } = collectStructs(files, rules);
   const getListed = ({ name }: UnnamedStruct) => rules.structs.get(normalizeTypeName(name));
+  // The first reply of a kind is nearly always a yes. If it seems to be a no, the program may have a
+  // field such as `Reject`, and may then have it in its other replies too.
+  const beginsWithNo = (struct?: UnnamedStruct): boolean => struct?.rows[0]?.isRejection === true;
+  const promise = structs.find(({ act }) => act === 'promise');
   const candidates = structs
     .filter((struct) => needsLayout(struct) && (struct.act || struct.rows[0]?.words[1]))
     .map((struct) => {
       const listed = getListed(struct);
-      const layouts = listed ? [toLayout(listed, rules.fields)] : listLayouts(struct);
+      const layouts = listed
+        ? [toLayout(listed, rules.fields)]
+        : listLayouts(struct, beginsWithNo(struct) || beginsWithNo(promise));
       return dropEquivalent({ struct, layouts });
     });
   const groups = weighEvidence(candidates, calls);

@@ -11,7 +11,7 @@ import {
   VOTED_BALLOT,
   VOTED_VALUE,
 } from '../lines/fieldNames.ts';
-import { isStatusField, parseOkWord } from '../lines/replyStatus.ts';
+import { isRejectField, isStatusField, parseOkWord } from '../lines/replyStatus.ts';
 import type { ImportedAction } from '../trace.ts';
 import type { StructRow, UnnamedStruct } from './collectStructs.ts';
 
@@ -21,8 +21,8 @@ export type Layout = readonly string[];
 /** The name of a field that the checker does not read, such as the sender or its Done value. */
 export const UNREAD = '_';
 
-/** The fields that a reply has for saying yes or no. */
-const OUTCOMES = ['OK', 'Err'];
+/** The fields that a reply has for saying yes or no. In `Reject`, `true` means no. */
+const OUTCOMES = ['OK', 'Err', 'Reject'];
 
 /**
  * The combinations of fields that each kind of struct may have, apart from outcomes and unread
@@ -55,6 +55,7 @@ const SHAPES: Readonly<Record<string, (word: string, row: StructRow) => boolean>
   N: (word, { isRejection }) => /^\{?\d/.test(word) || (isRejection && isNumber(word)),
   Na: (word) => /^\{?-?\d/.test(word),
   OK: isOutcome,
+  Reject: (word) => /^(true|false)$/.test(word),
   Err: (word) => word === '' || word === '<nil>' || isOutcome(word),
   [UNREAD]: (word) => isNumber(word) || /^(true|false|)$/.test(word),
 };
@@ -73,8 +74,15 @@ export function readField({ words }: StructRow, layout: Layout, field: string): 
   return words[at < value ? at : at + surplus];
 }
 
-/** Lists the layouts that suit the text of all the struct's messages, the most usual first. */
-export function listLayouts({ act, rows }: UnnamedStruct): Layout[] {
+/** Whether a message says no, if it has this layout. */
+export const isRejection = (row: StructRow, layout: Layout): boolean =>
+  readField(row, layout, 'Reject') === 'true' || (row.isRejection && !layout.includes('Reject'));
+
+/**
+ * Lists the layouts that suit the text of all the struct's messages, the most usual first.
+ * @param mayBeInverted whether `true` in a reply may mean no
+ */
+export function listLayouts({ act, rows }: UnnamedStruct, mayBeInverted: boolean): Layout[] {
   const fewest = min(rows, ({ words }) => words.length) ?? 0;
   const most = max(rows, ({ words }) => words.length) ?? 0;
   /** Lists the fields that a column could be. A negative column counts from the last word. */
@@ -84,7 +92,7 @@ export function listLayouts({ act, rows }: UnnamedStruct): Layout[] {
       rows.every((row) => suits(getWord(row), row)) ? field : [],
     );
     const isError = !suitable.includes('OK') && rows.some((row) => isOutcome(getWord(row)));
-    return suitable.filter((field) => field !== 'Err' || isError);
+    return suitable.filter((it) => (it !== 'Err' || isError) && (it !== 'Reject' || mayBeInverted));
   }, Infinity);
 
   function* extend(start: Layout, missing: readonly string[], length: number): Generator<Layout> {
@@ -134,7 +142,7 @@ export function toLayout(listed: readonly string[], mapping: FieldMapping): Layo
   const wide = listed.findIndex(isValueField);
   return listed.map((field, at) => {
     const [[name] = ['']] = listFields({ name: '', fields: new Map([[field, '']]) }, mapping);
-    if (isStatusField(name)) return 'OK';
+    if (isStatusField(name)) return isRejectField(name) ? 'Reject' : 'OK';
     const usual = USUAL_NAMES.find(([, names]) => names.test(name))?.[0] ?? UNREAD;
     return usual.startsWith('V') && wide >= 0 && at !== wide ? UNREAD : usual;
   });
