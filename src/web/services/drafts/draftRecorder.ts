@@ -7,7 +7,7 @@ import type { DraftFile } from '../saving/savedRun.ts';
 import type { SavingEnvironment } from '../saving/savingEnvironment.ts';
 import type { PageStores } from '../url/place.ts';
 import { describeLeftOut } from './leftOut.ts';
-import { createDraftFile, recordsShownSolution, startLessonRecording } from './recordDraft.ts';
+import { createDraftFile, startLessonRecording } from './recordDraft.ts';
 
 const DELAY_MS = 300;
 const EVENTS_PER_SLICE = 50;
@@ -39,12 +39,6 @@ export function getLessonInputs({ draft, record, store }: Session): readonly unk
   return [run, draft.getState(), idAt(store.getState().length), store.getState().speed];
 }
 
-/** Returns the facts about the open lesson's file that cannot be read from the file itself. */
-export const getFileRemarks = (session: Session): Pick<DraftFile, 'leftOut' | 'hasSolution'> => ({
-  leftOut: describeLeftOut(session),
-  hasSolution: recordsShownSolution(session),
-});
-
 export function createDraftRecorder(
   { session, tracker }: Pick<PageStores, 'session' | 'tracker'>,
   { debounce }: Pick<SavingEnvironment, 'debounce'>,
@@ -63,7 +57,7 @@ export function createDraftRecorder(
     const run = tracker.getOpen();
     const content = reason
       ? run.file?.content
-      : { ...createDraftFile(scenario, ending.eventIndex), ...getFileRemarks(session) };
+      : { ...createDraftFile(scenario, ending.eventIndex), leftOut: describeLeftOut(session) };
     if (content) run.file = { inputs: getLessonInputs(session), content };
   }
 

@@ -2,7 +2,8 @@ import { isExercise } from '#engine/scenario/runKinds';
 import { restoreUnfinishedStops } from '#engine/session/drafts/unfinishedStops';
 import type { Session } from '#engine/session/session';
 import type { Problem } from '#engine/session/state/state';
-import { getFileRemarks, getLessonInputs } from '../drafts/draftRecorder.ts';
+import { getLessonInputs } from '../drafts/draftRecorder.ts';
+import { describeLeftOut } from '../drafts/leftOut.ts';
 import type { PageOptions } from '../pageSession.ts';
 import { loadScenarioFromText } from '../scenarios/loadScenario.ts';
 import type { Enter } from '../url/openPlace.ts';
@@ -99,7 +100,7 @@ async function replaySavedRun(
   const { title, events, text, slides } = stored;
   run.file = {
     inputs: getLessonInputs(session),
-    content: { title, events, text, slides, ...getFileRemarks(session) },
+    content: { title, events, text, slides, leftOut: describeLeftOut(session) },
   };
   return null;
 }

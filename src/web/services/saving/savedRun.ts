@@ -144,8 +144,6 @@ export const contentSchema = v.object({
    * from the draft's file.
    */
   leftOut: ignorable(v.string()),
-  /** Whether the draft's file plays moves of an exercise's shown solution. */
-  hasSolution: ignorable(v.boolean()),
   /**
    * The unfinished slides and questions of a lesson draft that an earlier release stored without a
    * `run`. They are kept here because the draft's file cannot hold them. See
@@ -159,8 +157,7 @@ export type SavedContent = v.InferOutput<typeof contentSchema>;
 /**
  * The generated file of a lesson or playlist draft, which is stored in addition to the draft's run.
  */
-export interface DraftFile
-  extends Pick<SavedContent, 'title' | 'events' | 'leftOut' | 'hasSolution'> {
+export interface DraftFile extends Pick<SavedContent, 'title' | 'events' | 'leftOut'> {
   readonly text: string;
   readonly slides: number;
 }

@@ -5,14 +5,16 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { encodeHomeworkLink } from '#engine/scenario/exercise/homework';
+import { encodeScenario } from '#engine/scenario/format/encode';
 import { decodeScenario } from '#engine/scenario/format/index';
 import { openTestPage } from '#testing/web/startup/createPageSession.testkit';
 import { openOtherTab, openTab, reload } from '#testing/web/startup/tab.testkit';
 import { perform } from '#testing/web/startup/uses.testkit';
 import { getEmbedChoices } from '../../../dialogs/share/embedSnippet.ts';
 import { SessionProvider } from '../../../hooks/useSession.ts';
-import { updatePlaylist } from '../../../services/course/playlistEditing.ts';
+import { loadDraftSlides, updatePlaylist } from '../../../services/course/playlistEditing.ts';
 import { getPresentedPlaylist } from '../../../services/course/playlists.ts';
+import { recordDraftAsLesson } from '../../../services/drafts/recordDraft.ts';
 import { encodePlaceLink } from '../../../services/url/placeLink.ts';
 import { hasPrivateParts } from '../../../services/url/privateParts.ts';
 import { saveSlides } from '../deck/pptx/saveSlides.tsx';
@@ -163,6 +165,35 @@ test('Arrange gives no link to a lesson that plays the solution', { tags: ['slow
   expect(await listShared(tab)).toEqual([]);
   session.sharing.includesPrivateParts.setState(true);
   expect(encodePlaceLink(session).hash).toContain('order=');
+});
+
+test('the lesson’s file keeps its solution out of playlists and links', {
+  tags: ['slow'],
+}, async () => {
+  const author = await openInTab();
+  await perform(author, 'solution', 3);
+  await show(author, 'sandbox');
+  await author.session.screens.showEditor();
+  await perform(author, 'caption');
+  const { scenario } = await recordDraftAsLesson(author.session, author.session.draft.getState());
+  const text = encodeScenario(scenario);
+
+  let tab = await openOtherTab('#view=stage&scenario=course/02-two-phases');
+  const playlist = getPresentedPlaylist(tab.session);
+  const slides = [...playlist.slides, ...loadDraftSlides(playlist, text)];
+  updatePlaylist(tab.session, { title: 'Week 5', slides });
+  tab = await reload(tab);
+  expect(await listShared(tab)).toEqual([]);
+  tab.session.sharing.includesPrivateParts.setState(true);
+  expect(encodePlaceLink(tab.session).hash).toContain('order=');
+
+  tab = await openOtherTab('#view=stage');
+  await tab.session.scenarios.openText(text);
+  expect(await listShared(tab)).toEqual([]);
+  await show(tab, 'write');
+  await perform(tab, 'caption');
+  await show(tab, 'stage');
+  expect([tab.state().scenario.title, await listShared(tab)]).toEqual([scenario.title, []]);
 });
 
 test('a lesson whose slides end before the shown solution is shared without it', async () => {
