@@ -98,6 +98,15 @@ test('a late accept is rejected, and the mode survives a reload and Undo', async
   await expect(page.getByRole('dialog')).toContainText('1.S3');
 });
 
+test('Messages has the log beside it, and not the table of a single value', async ({ page }) => {
+  const { app, click } = await open(page, 'view=sandbox&protocol=multi&hand=messages');
+  await click(PROPOSAL);
+  await app.pictureChoice('Messages').click();
+  await expect(app.cell(/^S2, slot 1, accepted/)).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Acceptors' })).toHaveCount(0);
+  expect(await findLastingBlemishes(page)).toEqual([]);
+});
+
 test('five cards show a miscounted rejection in Present', async ({ page }) => {
   const { app, click, clickInPlace, card, getTextSize } = await open(page);
   await app.select('Servers', '5');
