@@ -7,24 +7,28 @@ import './dialog.css';
 export function Dialog({
   title,
   className = '',
+  besideTitle,
   onClose,
   children,
 }: {
   title: string;
   className?: string;
+  /** What to show in the title's row, before the close button. */
+  besideTitle?: ReactNode;
   onClose(): void;
   children: ReactNode;
 }) {
   const dialog = useRef<HTMLDialogElement>(null);
+  const closeButton = useRef<HTMLButtonElement>(null);
   const heading = useId();
   // A layout effect, so that cleanup runs before the dialog and its opener leave the DOM.
   useLayoutEffect(() => {
     const element = dialog.current;
     const from = getLastPageFocus();
     element?.showModal();
-    // Focus the field marked `data-focus` instead of the close button.
+    // Focus the field marked `data-focus`, or else the close button.
     const field = element?.querySelector<HTMLElement>('[data-focus]');
-    field?.focus();
+    (field ?? closeButton.current)?.focus();
     if (field instanceof HTMLInputElement) field.select();
     return () => {
       element?.close();
@@ -48,7 +52,9 @@ export function Dialog({
       <div className="dialog-body">
         <div className="dialog-head">
           <h2 id={heading}>{title}</h2>
+          {besideTitle}
           <button
+            ref={closeButton}
             type="button"
             className="button button-plain"
             aria-label="Close"
