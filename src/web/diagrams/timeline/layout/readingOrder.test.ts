@@ -30,19 +30,20 @@ function findProblems({ session, state }, layout) {
   const pairs = read
     .map((id, place) => ({ id, place, causePlace: read.indexOf(causes[place]?.id) }))
     .filter(({ causePlace }) => causePlace >= 0);
-  const markers = layout.model.markers.filter(({ lane }) => lane === undefined);
+  const { arrows = [], model } = layout;
+  const markers = (model.markers ?? []).filter(({ lane }) => lane === undefined);
   const isOwned = (text) => OWNED.test(text) || markers.some(({ label }) => text.startsWith(label));
   const problems = [
     ...pairs
       .filter(({ place, causePlace }) => place < causePlace)
       .map(({ id }) => `message ${id} is read before its cause`),
-    ...layout.arrows
+    ...arrows
       .filter(({ arrow }) => !read.includes(arrow.id))
       .map(({ arrow }) => `“${arrow.name}” is not read`),
     ...listInReadingOrder(layout)
       .filter(({ kind, text }) => kind === 'mark' && !isOwned(text))
       .map(({ text }) => `“${text}” has no owner`),
-    ...layout.arrows.flatMap(({ arrow }) => findDescriptionProblem(arrow) ?? []),
+    ...arrows.flatMap(({ arrow }) => findDescriptionProblem(arrow) ?? []),
   ];
   return { problems, pairCount: pairs.length };
 }
