@@ -51,26 +51,31 @@ async function readRunHash(page): Promise<string> {
   return output.evaluate((element) => element.textContent);
 }
 
+/**
+ * Waits until `find` returns an element in the page, and returns that element. Puppeteer's
+ * `waitForFunction` is no substitute: it calls `Function()`, which the page's security policy forbids.
+ */
+async function waitForElement(page, find, argument?: string) {
+  const look = async () => (await page.evaluateHandle(find, argument)).asElement();
+  await expect.poll(async () => (await look()) !== null, { timeout: 0 }).toBe(true);
+  return look();
+}
+
 async function press(page, name: string): Promise<void> {
   const find = (wanted) =>
     [...document.querySelectorAll('button')].find(
       (button) =>
         button.checkVisibility() && (button.ariaLabel ?? button.textContent.trim()) === wanted,
     );
-  await expect
-    .poll(async () => (await page.evaluateHandle(find, name)).asElement() !== null, { timeout: 0 })
-    .toBe(true);
-  await (await page.evaluateHandle(find, name)).click();
+  await (await waitForElement(page, find, name)).click();
 }
 
 async function createLink(page): Promise<string> {
   await press(page, 'Share');
-  const link = await page.waitForFunction(
-    () =>
-      [...document.querySelectorAll('input')].find(({ value }) => /#view=\w+&run=/.test(value))
-        ?.value,
+  const field = await waitForElement(page, () =>
+    [...document.querySelectorAll('input')].find(({ value }) => /#view=\w+&run=/.test(value)),
   );
-  return link.jsonValue();
+  return field.evaluate(({ value }) => value);
 }
 
 /** Returns what a link stores: the actions, the position and the digest of the snapshot. */
