@@ -28,7 +28,7 @@ const SHIFTS = cross([0, 0.7, -0.7, 1.4, -1.4, 2.2, -2.2], [0, 0.55, -0.55]);
 const NOTE_SHIFTS = [...SHIFTS, ...cross([0], [1.45, -1.45])];
 
 /** The x offsets to try for a reply's label beside its sender's lane, in em. */
-const LANE_SHIFTS = [0, -0.7, 0.7, -1.4, 1.4, -2.1, 2.1, -2.8, 2.8];
+const LANE_SHIFTS = [0, -0.7, 0.7, -1.4, 1.4, -2.1, 2.1, -2.8, 2.8, -3.5, 3.5];
 
 /**
  * Lists the versions of a label to try: unchanged, joined into one row, and shortened. Shortening
@@ -104,8 +104,7 @@ function findAtSender(
       arrow.to === own.to &&
       arrow.status === own.status);
   // A promise that stayed on the accept's arrow would mislead more than one that is merely near it.
-  // On a phone, its label would be left out instead.
-  const mustStand = (isPlaced || area.isStrict) && own.category === 'promise';
+  const mustStand = isPlaced && own.category === 'promise';
   const replies = area.arrows.filter(isEqual);
   const positions = forms.flatMap((form) => {
     const boxes = replies

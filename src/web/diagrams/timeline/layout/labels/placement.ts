@@ -128,7 +128,8 @@ export function findPosition(
     for (let i = 0; i < rivals.length && cost < toBeat; i++)
       cost += NEIGHBOUR_COST * getNearness(box, rivals[i] as PlacedArrow);
     if (cost + strongCost >= toBeat) continue;
-    if (isNearerToAnother(box, neighbours)) cost += obstacles.isStrict ? Infinity : MISLEADING_COST;
+    if (isNearerToAnother(box, neighbours, obstacles.isStrict && box.isAtEnd ? TIE_MARGIN : 0))
+      cost += obstacles.isStrict ? Infinity : MISLEADING_COST;
     if (obstacles.avoidsNeighbours && labels.some((other) => isStackedOn(box, other)))
       cost += 2 * NEIGHBOUR_COST;
     if (obstacles.headings?.some((other) => boxesOverlap(box, other, 0.8))) cost += NEIGHBOUR_COST;
@@ -315,12 +316,18 @@ const getNearness = (box: Box, placed: PlacedArrow): number =>
  */
 const MIDDLE_WEIGHT = 0.01;
 
-function isNearerToAnother(box: Box, { own, others }: Neighbours): boolean {
+/**
+ * A reply begins where its request ends, so a label at that point is about equally near to both.
+ * The label is not left out for a difference of less than this, in em.
+ */
+const TIE_MARGIN = 0.05;
+
+function isNearerToAnother(box: Box, { own, others }: Neighbours, margin: number): boolean {
   if (others.length === 0 || own.length === 0) return false;
   const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   const measure = (placed: PlacedArrow): number =>
     getBoxDistance(placed, box) + MIDDLE_WEIGHT * getPointDistance(placed, middle);
-  return Math.min(...others.map(measure)) < Math.min(...own.map(measure));
+  return Math.min(...others.map(measure)) < Math.min(...own.map(measure)) - margin;
 }
 
 /** The number of arrows that end just above or below a label, and so seem to point at it. */
