@@ -16,7 +16,7 @@ import { bisectLeft, bisectRight, sort } from 'd3-array';
 import type { Attempt } from '#engine/history/attemptTrace';
 import type { Lag, LearnedSlot } from '#engine/history/lagTrace';
 import type { NotableEvent, TracedMessage } from '#engine/history/runTrace';
-import { getStanding, listBetween } from '#engine/history/traceQueries';
+import { getStanding, listBetween, listSentBetween } from '#engine/history/traceQueries';
 import { isMessageOf } from '#engine/narration/facts/bands/activities';
 import { type Band, listBandCatchUps } from '#engine/narration/facts/bands/divideIntoBands';
 import { getCause } from '#engine/narration/facts/recentEvents';
@@ -98,9 +98,13 @@ export function selectBandMessages(
     ...cited.filter((one) => !hasBundle(one)),
     ...all.filter((one) => preempts(one) || !isLeftOut(one)),
   ];
-  // A request is never left out if its reply is drawn, in this band or in the next.
+  // A request is never left out if its reply is drawn, in this band or in the next. The next band
+  // may begin with the arrival of a request that belongs to this one.
+  const opening = listSentBetween(trace, lastStep + 1, Math.min(lastStep + 1, eventIndex)).filter(
+    (one) => !story.isOmitted(one) && !isIdle(source, one),
+  );
   const answeredAt = new Set(
-    [...wanted, ...story.singledOut].flatMap((one) =>
+    [...wanted, ...story.singledOut, ...opening].flatMap((one) =>
       isReplyMessage(one.message) ? one.sentEventIndex : [],
     ),
   );
