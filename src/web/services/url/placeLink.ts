@@ -1,14 +1,11 @@
 import type { LinkError } from '#engine/scenario/sharing/link/codec';
-import { encodePlaylistLink } from '#engine/scenario/sharing/link/playlistLink';
 import { type ActivePlaylist, getFigureStep } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide } from '#engine/session/lesson/playlistSlides';
 import { getDrawing } from '#engine/session/state/lookBack';
-import { serializePlaylist } from '../course/playlists.ts';
 import { encodeEditedLesson, hasWrittenSlides } from '../drafts/editedLesson.ts';
 import type { PageSession } from '../pageSession.ts';
-import { toSharedPlaylist } from './privateParts.ts';
+import { encodeSharedPlaylist } from './privateParts.ts';
 import { formatResume } from './resumeOption.ts';
-import { WITHHELD_SOLUTION } from './runLinks.ts';
 import { createRunHash } from './urlHash.ts';
 import { createHash, getDetailsUrlOptions, getDrawingUrlOptions } from './urlOptions.ts';
 
@@ -73,9 +70,7 @@ function linkToSlide(
 ): PlaceLink {
   let deck = lesson ? `scenario=${lesson}` : `playlist=${name}`;
   if (!lesson && !name) {
-    if (page.sharing.withholdsLesson()) return WITHHELD_SOLUTION;
-    const shared = toSharedPlaylist(page, { title, slides });
-    const link = encodePlaylistLink(serializePlaylist(shared));
+    const link = encodeSharedPlaylist(page, { title, slides });
     if (!link.ok) return link;
     deck = `order=${link.text}`;
   }

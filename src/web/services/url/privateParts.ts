@@ -5,12 +5,15 @@
 
 import { getDraftSlides } from '#engine/history/lessonDraft';
 import { withoutPrivateParts } from '#engine/scenario/exercise/homework';
+import type { EncodedLink } from '#engine/scenario/sharing/link/codec';
+import { encodePlaylistLink } from '#engine/scenario/sharing/link/playlistLink';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { isRunSlide, type LoadedSlide } from '#engine/session/lesson/playlistSlides';
 import { listBundledTexts } from '../course/playlistFigures.ts';
-import { getPresentedPlaylist } from '../course/playlists.ts';
+import { getPresentedPlaylist, serializePlaylist } from '../course/playlists.ts';
 import { hasWrittenSlides } from '../drafts/editedLesson.ts';
 import type { PageSession } from '../pageSession.ts';
+import { WITHHELD_SOLUTION } from './runLinks.ts';
 
 /**
  * Whether the open slides belong to a lesson or playlist that is bundled with the app, so that
@@ -55,6 +58,12 @@ export function toSharedPlaylist(page: PageSession, playlist: LoadedPlaylist): L
   if (sharesNotes(page)) return playlist;
   return { title: playlist.title, slides: playlist.slides.map(toPublicSlide) };
 }
+
+/** Encodes a playlist as link text, without anything that the user has chosen not to share. */
+export const encodeSharedPlaylist = (page: PageSession, playlist: LoadedPlaylist): EncodedLink =>
+  page.sharing.withholdsLesson()
+    ? WITHHELD_SOLUTION
+    : encodePlaylistLink(serializePlaylist(toSharedPlaylist(page, playlist)));
 
 /**
  * Returns a slide without the user's speaker notes and solution, or the same object if it has

@@ -1,7 +1,6 @@
 import { Check, Link, Save } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { encodePlaylistLink } from '#engine/scenario/sharing/link/playlistLink';
 import type { LoadedPlaylist } from '#engine/session/lesson/playlistPlayer';
 import { FileLinkNote } from '../../../components/FileLinkNote.tsx';
 import { copyText } from '../../../design-system/copyText.ts';
@@ -10,8 +9,7 @@ import { usePageSession } from '../../../hooks/useSession.ts';
 import { serializePlaylist } from '../../../services/course/playlists.ts';
 import { createExportFileName } from '../../../services/saving/sessionExport.ts';
 import { getPageUrl } from '../../../services/url/pageUrl.ts';
-import { describePrivateParts, toSharedPlaylist } from '../../../services/url/privateParts.ts';
-import { WITHHELD_SOLUTION } from '../../../services/url/runLinks.ts';
+import { describePrivateParts, encodeSharedPlaylist } from '../../../services/url/privateParts.ts';
 import { createPlaylistHash } from '../../../services/url/urlHash.ts';
 
 /** Saves the playlist as a file or copies a link to it. */
@@ -23,9 +21,7 @@ export function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPl
   const { link, status } = copied.playlist === playlist ? copied : { link: '', status: '' };
 
   async function copy(): Promise<void> {
-    const encoded = page.sharing.withholdsLesson()
-      ? WITHHELD_SOLUTION
-      : encodePlaylistLink(serializePlaylist(toSharedPlaylist(page, playlist)));
+    const encoded = encodeSharedPlaylist(page, playlist);
     if (!encoded.ok)
       return setCopied({ playlist, link: '', status: `Cannot create a link: ${encoded.reason}.` });
     const address = getPageUrl(createPlaylistHash(encoded.text));
