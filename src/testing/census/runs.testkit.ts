@@ -227,6 +227,16 @@ const GENERATORS = {
     const run = open();
     run.wander(12, run.all, () => run.byPhase(pick([1, 2, 12, 12])));
   },
+  /** Captions quote the timers only while the timeline is drawn to scale. */
+  toScale(open, { pick }) {
+    const run = open();
+    run.request();
+    run.byPhase(20);
+    run.wander(8, run.common, () => {
+      run.session.lookAt({ axis: 'time' });
+      run.byPhase(12);
+    });
+  },
   events(open, { pick }) {
     const run = open({ clerks: pick([0, 1, 2, 2]) });
     run.wander(10, run.all, () => run.byEvent(pick([2, 6, 25, 25])));
