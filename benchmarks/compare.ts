@@ -71,11 +71,12 @@ const DESKTOP = { width: 1366, height: 900 };
 const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 412, height: 823 };
 
+/** Each build opens its own `opening`, because an older build may not know the keys of this one's. */
 const RUNS = [
-  ['opening', OPENING, DESKTOP],
+  ['opening', null, DESKTOP],
   ['long run', LONG_SCENARIO, DESKTOP],
   ['duel', DUEL_SCENARIO, DESKTOP],
-  ['opening on a phone', OPENING, PHONE],
+  ['opening on a phone', null, PHONE],
 ] as const;
 
 /** The share of late frames varies too much for one visit to tell two builds apart. */
@@ -147,7 +148,7 @@ if (parts.includes('put')) {
   printComparison('empty sandbox', costs);
 }
 for (const [name, scenario, viewport] of parts.includes('playback') ? RUNS : []) {
-  const length = countEvents(scenario);
+  const length = countEvents(scenario ?? OPENING);
   const pages = await Promise.all([
     openPlaybackDriver(browser, {
       address: ownAddress,

@@ -30,8 +30,8 @@ export interface DriverOptions {
   readonly address: string;
   readonly viewport: ViewportSize;
   readonly view: 'sandbox' | 'bench';
-  /** The text of a scenario file. */
-  readonly scenario: string;
+  /** The text of a scenario file. Without one, the build opens its own copy of `opening`. */
+  readonly scenario: string | null;
   /** The number of events in the scenario. */
   readonly length: number;
 }
@@ -53,10 +53,10 @@ export async function openPlaybackDriver(
   const page = await browser.newPage({ viewport });
   page.setDefaultTimeout(LOAD_TIMEOUT_MS);
   await installFrameGate(page);
-  // Both builds get the same file, whatever they bundle under this name.
-  await page.route('**/scenarios/opening.json*', (route) =>
-    route.fulfill({ contentType: 'application/json', body: scenario }),
-  );
+  if (scenario !== null)
+    await page.route('**/scenarios/opening.json*', (route) =>
+      route.fulfill({ contentType: 'application/json', body: scenario }),
+    );
   await page.goto(`${address}#paused&view=${view}&scenario=opening`);
   const toolbar = page.getByRole('toolbar', { name: 'Playback' });
   const slider = toolbar.getByRole('slider', { name: 'Position' });
