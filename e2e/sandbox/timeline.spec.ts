@@ -177,3 +177,22 @@ test('a slide shows what it lists, also under a long caption or above a question
   await expect(page.getByRole('region', { name: /^Options/ })).toBeInViewport({ ratio: 1 });
   await expectRoomFor('Log');
 });
+
+test('on a phone, each of seven servers takes the click on its own name', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=sandbox');
+  await scope.select('Protocol', 'Paxos library alone');
+  await scope.select('Servers', '7');
+  await scope.withControls(() => scope.button('Present').click());
+  const names = page.getByRole('button', { name: /^S\d in the timeline/ });
+  await expect(names).toHaveCount(7);
+  const listCovered = (buttons) =>
+    buttons
+      .filter((button) => {
+        const { x, y, width, height } = button.getBoundingClientRect();
+        return !button.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+      })
+      .map((button) => button.ariaLabel);
+  await expect.poll(() => names.evaluateAll(listCovered)).toEqual([]);
+});
