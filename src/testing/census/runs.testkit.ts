@@ -228,7 +228,7 @@ const GENERATORS = {
     run.wander(12, run.all, () => run.byPhase(pick([1, 2, 12, 12])));
   },
   /** Captions quote the timers only while the timeline is drawn to scale. */
-  toScale(open, { pick }) {
+  toScale(open) {
     const run = open();
     run.request();
     run.byPhase(20);
